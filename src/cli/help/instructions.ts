@@ -7,7 +7,7 @@ import { DEFAULT_LIMITS } from '../../harness/simulation/budget.ts';
 import type { Course } from '../../labs/courses/course.ts';
 import { COURSES } from '../../labs/courses/registry.ts';
 import { LABS } from '../../labs/registry.ts';
-import { OPERATION_MS } from '../../testkit/key-value/expect-prompt.ts';
+import { OPERATION_MS } from '../../testkit/key-value/pace.ts';
 import { LEAST_LIMIT_BYTES, SLACK, SNAPSHOT_BYTES } from '../../testkit/key-value/sizes.ts';
 import { ANSWER_MS } from '../../testkit/servers/await-answer.ts';
 

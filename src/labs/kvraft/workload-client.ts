@@ -1,5 +1,5 @@
 import type { RandomStream } from '../../base/random.ts';
-import type { Burst } from '../../testkit/key-value/burst.ts';
+import type { Burst } from '../../testkit/key-value/keep-busy.ts';
 import type { KvClerk } from '../../testkit/key-value/kv-clerk.ts';
 import type { Observation } from '../../testkit/lab-test/observations/observation.ts';
 

@@ -1,9 +1,8 @@
 import { knownOutcome } from '../../contract/kvsrv.ts';
 import { linearizability } from '../../contract/services.ts';
 import { situation } from '../../testkit/fault-points/situation.ts';
-import { Burst } from '../../testkit/key-value/burst.ts';
 import type { GenericOptions } from '../../testkit/key-value/generic-title.ts';
-import { keepBusy, splitAtRandom } from '../../testkit/key-value/keep-busy.ts';
+import { Burst, keepBusy, splitAtRandom } from '../../testkit/key-value/keep-busy.ts';
 import { AROUND_CONFIRMATION } from '../../testkit/key-value/read-around-confirmation.ts';
 import { ELECTION_MS } from '../../testkit/key-value/service-group.ts';
 import { expectSizes } from '../../testkit/key-value/sizes.ts';

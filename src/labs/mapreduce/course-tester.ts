@@ -7,9 +7,9 @@ import {
   sequentialEquivalence,
 } from '../../contract/mapreduce.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import { endsWithin } from '../../testkit/lab-test/ends-within.ts';
 import type { Sought } from '../../testkit/lab-test/observations/job-output.ts';
 import { TESTERS_FILES } from '../../testkit/lab-test/observations/output-files.ts';
+import { endsWithin } from '../../testkit/lab-test/within.ts';
 import { JOB_MS, type MapReduceCluster } from './cluster.ts';
 import { errorExit } from './process-log.ts';
 

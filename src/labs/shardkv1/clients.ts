@@ -1,6 +1,6 @@
 import { expectPorcupine } from '../../testkit/key-value/versioned/expect-porcupine.ts';
+import { workUntil } from '../../testkit/key-value/versioned/put-next.ts';
 import { RacingClients } from '../../testkit/key-value/versioned/racing-clients.ts';
-import { workUntil } from '../../testkit/key-value/versioned/work-until.ts';
 import { background } from '../../testkit/lab-test/background.ts';
 import { withCauses } from '../../testkit/lab-test/failure.ts';
 import { MIGRATION_CAUSES, type Shardkv1Cluster } from './cluster.ts';
@@ -36,7 +36,7 @@ export async function workOnAllShards(
   const KEYS = Array.from({ length: 24 }, (_, i) => `k${i}`);
   let isOver = false;
   const clerks = Array.from({ length: cluster.world.variation.clients ?? clients }, () => cluster.clerk());
-  const work = background(workUntil(cluster, clerks, { keys: KEYS, isOver: () => isOver, pauseMs: [0, 200] }));
+  const work = background(workUntil(cluster, clerks, { keys: KEYS, isOver: () => isOver }));
   await happen();
   isOver = true;
   await cluster.soon(work);

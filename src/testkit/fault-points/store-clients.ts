@@ -7,8 +7,7 @@ import { elect, groupsRestart, untilElected } from './group-faults.ts';
 import { oldRequests } from './message-faults.ts';
 import type { PointRun } from './point-run.ts';
 import type { DrawnEvent, SmallWorkload } from './small-workload.ts';
-import type { Store } from './store.ts';
-import { isUsableKey } from './store.ts';
+import { isUsableKey, type Store } from './store.ts';
 
 /** Limits of Raft's state: a snapshot after every entry, or the course's usual one. */
 export const SMALL_LOGS: readonly number[] = [1, 1_000];

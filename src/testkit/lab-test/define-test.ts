@@ -3,7 +3,7 @@ import type { Limits } from '../../harness/simulation/budget.ts';
 import type { World } from '../../harness/world.ts';
 import { DESPITE_LOSSES } from './hangs.ts';
 import type { LabEntry } from './lab-entry.ts';
-import type { LabTest, PreparedTest, ProgressUnder, TestFacts } from './lab-test.ts';
+import { inCamelCase, type LabTest, type PreparedTest, type ProgressUnder, type TestFacts } from './lab-test.ts';
 import { faultsIn, type Least } from './require-minimum.ts';
 
 /** The part of a scenario that is the same in every lab. */
@@ -63,4 +63,26 @@ export function defineTest<LabScenario>(lab: Lab<LabScenario>, definition: Named
 /** A second scenario of a test, for its `withHolds`. */
 export function scenario<LabScenario>(lab: Lab<LabScenario>, definition: NoInfer<LabScenario>): LabTest['prepare'] {
   return (world) => lab.prepare(world, definition);
+}
+
+/** The tests of a file, in the order in which they run. */
+export class TestList<LabScenario> {
+  readonly all: LabTest[] = [];
+  readonly #lab: Lab<LabScenario>;
+  readonly #part: string;
+  readonly #shared: Partial<TestDefinition<LabScenario>>;
+
+  /** @param shared holds for each test that says nothing else. In a `goName`, `<name>` stands for the test's name in camel case. */
+  constructor(lab: Lab<LabScenario>, part: string, shared: Partial<TestDefinition<NoInfer<LabScenario>>> = {}) {
+    this.#lab = lab;
+    this.#part = part;
+    this.#shared = shared;
+  }
+
+  /** @param name within the part: `backup`. */
+  add(name: string, own: TestDefinition<LabScenario>): void {
+    const definition = { ...this.#shared, ...own, name: `${this.#part}/${name}` };
+    const goName = definition.goName?.replace('<name>', inCamelCase(name));
+    this.all.push(defineTest(this.#lab, { ...definition, ...(goName !== undefined && { goName }) }));
+  }
 }

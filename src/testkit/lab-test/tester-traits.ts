@@ -3,8 +3,6 @@ interface JobLayout {
   coordinatorFolder: string;
   /** The tester reads the output here. In 2026 the last eight characters are random. */
   workerFolder: string;
-  /** The folder that holds the inputs. */
-  inputFolder: string;
   /** The start of the path of each input, as the coordinator gets it. In 2026 only workers can open such a path. */
   inputPrefix: string;
   /** The sizes of the inputs, in the order of their names. */
@@ -30,10 +28,7 @@ interface TesterTraits {
   job: JobLayout;
 }
 
-const INPUTS = {
-  inputFolder: 'main',
-  inputBytes: [138_885, 453_168, 441_033, 540_174, 594_262, 139_054, 581_863, 412_665],
-};
+const INPUTS = { inputBytes: [138_885, 453_168, 441_033, 540_174, 594_262, 139_054, 581_863, 412_665] };
 
 const OF_2020: TesterTraits = {
   callsKill: true,

@@ -10,3 +10,9 @@ export function within<T>(world: World, ms: number, promise: Promise<T>): Promis
     promise.finally(settle).then(resolve, reject);
   });
 }
+
+/** Like {@link within}, for a promise whose value does not matter. @returns false when the time is over first. */
+export async function endsWithin(world: World, ms: number, promise: Promise<unknown>): Promise<boolean> {
+  const ended = promise.then(() => true);
+  return (await within(world, ms, ended)) ?? false;
+}

@@ -4,16 +4,13 @@ import type { ServerGroup } from './server-group.ts';
 
 /** Ends the faults that are left in some groups and between them. The links of clients stay as they are. */
 export function repair(cluster: Cluster, groups: readonly ServerGroup[]): void {
-  const {
-    faults,
-    world: { network },
-  } = cluster;
+  const { network } = cluster.world;
   const servers = groups.flatMap((group) => group.servers);
   const ids = idsOf(servers);
   const hasLink = (isIt: (link: Link) => boolean) =>
     ids.some((from) => ids.some((to) => from !== to && isIt(network.link(from, to))));
   if (!network.isReliable || network.isReorderingReplies) {
-    faults.inject({ kind: 'network-mode', isReliable: true, isReorderingReplies: false });
+    cluster.faults.inject({ kind: 'network-mode', isReliable: true, isReorderingReplies: false });
   }
   for (const group of groups) {
     if (group.connected.length < group.servers.length) group.heal();

@@ -23,9 +23,8 @@ export interface Inquiry<Question> {
 export async function askWithoutMinorities<Question>(
   cluster: Cluster,
   phase: FinalPhase,
-  inquiry: Inquiry<Question>,
+  { groups, client, questions, ask }: Inquiry<Question>,
 ): Promise<void> {
-  const { groups, client, questions, ask } = inquiry;
   const { world, random } = cluster;
   repair(cluster, groups);
   if (questions.length === 0) return;

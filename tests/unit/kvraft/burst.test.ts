@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Burst } from '../../../src/testkit/key-value/burst.ts';
+import { Burst } from '../../../src/testkit/key-value/keep-busy.ts';
 
 test('clients get their turn in the order in which they asked, as long as the rush has any', async () => {
   const burst = new Burst();

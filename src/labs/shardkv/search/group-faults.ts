@@ -1,7 +1,6 @@
 import { known } from '../../../base/assert.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
-import type { SearchFault } from '../../../testkit/search/search-fault.ts';
-import { DEPOSING } from '../../../testkit/search/search-faults.ts';
+import { DEPOSING, type SearchFault } from '../../../testkit/search/search-faults.ts';
 import type { ServerGroup } from '../../../testkit/servers/server-group.ts';
 
 /** With this latency a commit takes longer than the pause between two polls for a configuration. */

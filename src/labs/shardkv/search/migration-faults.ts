@@ -3,7 +3,7 @@ import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
 import { Draws } from '../../../testkit/search/draws.ts';
-import type { SearchFault } from '../../../testkit/search/search-fault.ts';
+import type { SearchFault } from '../../../testkit/search/search-faults.ts';
 import { deliverAgain, type SentRequest } from '../../../testkit/search/stale-requests.ts';
 import type { Triggers } from '../../../testkit/search/triggers.ts';
 import type { Cluster } from '../../../testkit/servers/cluster.ts';

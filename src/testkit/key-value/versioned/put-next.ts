@@ -1,4 +1,5 @@
 import type { PutAnswer } from 'porcupine-ts';
+import type { Cluster } from '../../servers/cluster.ts';
 import type { VersionedClerk } from './versioned-clerk.ts';
 
 /** The answers that a client got to its puts, counted. */
@@ -24,4 +25,26 @@ export async function putNext(
   const answer = await clerk.put(key, value, version);
   if (counts !== undefined) counts[answer]++;
   return answer === 'OK' ? version + 1 : (await clerk.get(key)).version;
+}
+
+/** Between two operations of a client. */
+const PAUSE_MS = [0, 200] as const;
+
+/** Every client puts one value after the other, each over the version that it has seen last, until the work is over. */
+export async function workUntil(
+  { world }: Cluster,
+  clerks: readonly VersionedClerk[],
+  { keys, isOver }: { keys: readonly string[]; isOver(): boolean },
+): Promise<void> {
+  const clients = clerks.map(async (clerk) => {
+    const random = world.stream(clerk.node.spec.name);
+    const versions = new Map<string, number>();
+    for (let n = 0; !isOver(); n++) {
+      const key = random.pick(keys);
+      const version = versions.get(key) ?? 0;
+      versions.set(key, await putNext(clerk, { key, value: `${clerk.node.spec.name} ${n}`, version }));
+      await world.sleep(random.between(...PAUSE_MS));
+    }
+  });
+  await Promise.all(clients);
 }

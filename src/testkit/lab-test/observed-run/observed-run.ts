@@ -24,11 +24,12 @@ export interface ObservedRun {
   observations: Observations;
 }
 
-/** The ways in which a plain record is made differently. In TypeScript, added prints work only while somebody looks at the code. */
-const DEPARTURES: Record<'record' | 'log' | 'events', Partial<RunOptions>> = {
+/** The ways in which the other records differ from a plain one. In TypeScript, added prints work only while somebody looks at the code. */
+const DEPARTURES: Record<'record' | 'log' | 'events' | 'steps', Partial<RunOptions>> = {
   record: {},
   log: { notesPlaces: false, look: 'coverage' },
   events: { notesPlaces: false, onLog: () => {} },
+  steps: { notesPlaces: false, look: 'steps' },
 };
 
 /**
@@ -46,18 +47,6 @@ export async function observedRun(
       return { run: await runPlaced(test, options), observations: {} };
     case 'determinism':
       return { run: await runTwice((more) => runOnce(test, { ...options(), ...more })), observations: {} };
-    case 'events':
-    case 'log':
-    case 'record': {
-      const recorder = new RunRecorder();
-      const run = await runOnce(test, { ...options(), ...recorder.options, ...DEPARTURES[aspect] });
-      return { run, observations: { record: recorder.recordOf(run) } };
-    }
-    case 'steps': {
-      const recorder = new RunRecorder();
-      const run = await runPlaced(test, options, { ...recorder.options, notesPlaces: false, look: aspect });
-      return { run, observations: { record: recorder.recordOf(run) } };
-    }
     case 'coverage': {
       const recorder = new CodeRecorder();
       const run = await runOnce(test, {
@@ -66,6 +55,12 @@ export async function observedRun(
         onTrace: ({ event, notes }) => recorder.add(event, notes),
       });
       return { run, observations: { coverage: recorder.code } };
+    }
+    default: {
+      const recorder = new RunRecorder();
+      const own = { ...recorder.options, ...DEPARTURES[aspect] };
+      const run = await (aspect === 'steps' ? runPlaced(test, options, own) : runOnce(test, { ...options(), ...own }));
+      return { run, observations: { record: recorder.recordOf(run) } };
     }
   }
 }

@@ -162,34 +162,23 @@ export class RecordedRun {
 
   #statusChanges(): Change[][] {
     const { nodes, steps, stops, faults } = this.record;
+    const updates: (Pick<Change, 'at' | 'atMs'> & Partial<Status> & { node: number })[] = [];
+    for (const { event: at, atMs, node, told, role } of steps) {
+      if (told === 'boot' || role !== undefined)
+        updates.push({ node, at, atMs, ...(told === 'boot' && { isUp: true }), ...(role && { role }) });
+    }
+    for (const { event, atMs, node } of stops) updates.push({ node, at: event + 0.5, atMs, isUp: false });
+    for (const { event, atMs, cutOff } of faults) {
+      for (const node of nodes.keys()) updates.push({ node, at: event + 0.5, atMs, isCutOff: cutOff.includes(node) });
+    }
     const changes: Change[][] = nodes.map(() => []);
-    const add = (node: number, when: Pick<Change, 'at' | 'atMs'>, change: Partial<Status>) => {
+    for (const { node, ...update } of updates.sort((a, b) => a.at - b.at)) {
       const list = known(changes[node], () => `node ${node}`);
       const last = list.at(-1) ?? this.#unstarted;
-      const role = last.role && change.isUp !== undefined ? { ...last.role, isLeader: false } : last.role;
-      list.push({ ...last, role, ...change, ...when });
-    };
-    const roles = steps
-      .filter(({ told, role }) => told === 'boot' || role !== undefined)
-      .map(({ event: at, atMs, node, told, role }) => {
-        const change = { ...(told === 'boot' && { isUp: true }), ...(role && { role }) };
-        return { at, apply: () => add(node, { at, atMs }, change) };
-      });
-    const ends = stops.map(({ event, atMs, node }) => {
-      const at = event + 0.5;
-      return { at, apply: () => add(node, { at, atMs }, { isUp: false }) };
-    });
-    const cuts = faults.map(({ event, atMs, cutOff }) => {
-      const at = event + 0.5;
-      const apply = () => {
-        for (const node of nodes.keys()) {
-          const isCutOff = cutOff.includes(node);
-          if ((changes[node]?.at(-1)?.isCutOff ?? false) !== isCutOff) add(node, { at, atMs }, { isCutOff });
-        }
-      };
-      return { at, apply };
-    });
-    for (const { apply } of [...roles, ...ends, ...cuts].sort((a, b) => a.at - b.at)) apply();
+      if (update.isCutOff === last.isCutOff) continue;
+      const role = last.role && update.isUp !== undefined ? { ...last.role, isLeader: false } : last.role;
+      list.push({ ...last, role, ...update });
+    }
     return changes;
   }
 }

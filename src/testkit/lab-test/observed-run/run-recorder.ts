@@ -5,7 +5,7 @@ import type { Rpc } from '../../../harness/network/rpc.ts';
 import { type EffectSink, placesOf, readEffects } from '../../../harness/nodes/effects/read-effects.ts';
 import { EVENT, type NodeEvent, ProtocolViolation, STANDALONE } from '../../../harness/nodes/protocol.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
-import { READING_LEVEL } from '../../../harness/nodes/variables/reading.ts';
+import { READING_CHARS, READING_LEVEL, READINGS_MAX } from '../../../harness/nodes/variables/reading.ts';
 import type { Observer } from '../../../harness/observer.ts';
 import { REPORTED } from '../../../harness/storage/file-operation.ts';
 import type { TraceEntry } from '../../../harness/trace/trace.ts';
@@ -14,7 +14,6 @@ import type { RunOptions } from '../run-test.ts';
 import { shownFailure, type TestRun } from '../test-run.ts';
 import { waitingGoroutines } from '../waiting-goroutines.ts';
 import { CodeRecorder } from './code-recorder.ts';
-import { LastReadings } from './last-readings.ts';
 import { LOG_DATE } from './log-entry.ts';
 import { describeFault, isCutOff } from './recorded-fault.ts';
 import type { RecordedMessage, RecordedStep, RunRecord } from './run-record.ts';
@@ -36,6 +35,32 @@ const TOLD = Object.fromEntries(Object.entries(EVENT).map(([name, kind]) => [kin
 const TELLING_EFFECTS = 'AIPQGRVOFXST';
 
 type Effects = Omit<RecordedStep, 'event' | 'atMs' | 'node' | 'told'>;
+
+type Prints = NonNullable<RecordedStep['prints']>;
+
+/** Puts readings among the prints of steps, and drops those of the earliest steps when there are too many. */
+class LastReadings {
+  /** The prints of a step → the number of readings among them. */
+  readonly #counts = new Map<Prints, number>();
+  #total = 0;
+
+  countIn(prints: Prints): number {
+    return this.#counts.get(prints) ?? 0;
+  }
+
+  add(prints: Prints, text: string): void {
+    if (this.countIn(prints) === READINGS_MAX.perRun) return;
+    prints.push({ level: READING_LEVEL, text: shownText(text, 2 * READING_CHARS) });
+    this.#counts.set(prints, this.countIn(prints) + 1);
+    if (++this.#total < 2 * READINGS_MAX.perRun) return;
+    for (const [earliest, count] of this.#counts) {
+      if (this.#total - count < READINGS_MAX.perRun) return;
+      earliest.splice(0, earliest.length, ...earliest.filter(({ level }) => level !== READING_LEVEL));
+      this.#counts.delete(earliest);
+      this.#total -= count;
+    }
+  }
+}
 
 /** Writes down everything that happens in a run. */
 export class RunRecorder implements Observer {

@@ -3,7 +3,7 @@ import type { OneServer } from '../../key-value/one-server.ts';
 import type { Draws } from '../draws.ts';
 import { Nemesis, type NemesisOptions } from '../nemesis.ts';
 import { ClientPool, type Workload } from './client-pool.ts';
-import { disturb, drawLosses, type Load } from './rounds.ts';
+import { disturb, drawLosses, type ReplicatedLoad } from './rounds.ts';
 
 export interface OneServerSearch<Client> {
   workload: Workload<Client>;
@@ -24,20 +24,15 @@ export function searchOneServer<Client extends { readonly node: SimNode }>(
   const servers = [cluster.server];
   const pool = new ClientPool(cluster, workload, { size: clients, servers, serves: () => true });
   const nemesis = new Nemesis(cluster, { servers: () => servers, clients: () => pool.nodes, ...faults });
-  const load: Load = {
-    work: (trigger) => pool.burst(trigger),
-    rest: () => pool.rest(),
-    expectReturned: () => cluster.soon(pool.calls.returned()),
-    verify: () => cluster.soon(pool.with(verify)),
-  };
+  const work: ReplicatedLoad['work'] = (trigger) => pool.burst(trigger);
   const play = async () => {
     for (let rounds = random.int(1, 3); rounds > 0; rounds--) {
       drawLosses(cluster, draws, pool.nodes, servers);
-      await disturb(cluster, nemesis, { load, events: random.pick([60, 150, 400]) });
+      await disturb(cluster, nemesis, { load: { work }, events: random.pick([60, 150, 400]) });
       await nemesis.heal();
-      load.rest();
-      await load.expectReturned();
-      await load.verify();
+      pool.rest();
+      await cluster.soon(pool.calls.returned());
+      await cluster.soon(pool.with(verify));
     }
   };
   return pool.calls.during(play());

@@ -8,8 +8,8 @@ import { expectLeaderStays } from '../expect-leader-stays.ts';
 import type { Nemesis } from '../nemesis.ts';
 import type { Trigger } from '../triggers.ts';
 
-/** The clients of a service, and the checks of what they see. */
-export interface Load {
+/** The clients of a service on Raft, and the checks of what they see. */
+export interface ReplicatedLoad {
   /** Begins some calls, or none. */
   work(trigger: Trigger | undefined): void;
   /** Begins a call at one server for certain. Absent: `work` has to do. */
@@ -20,10 +20,6 @@ export interface Load {
   expectReturned(): Promise<unknown>;
   /** Reads the state of the service. @throws PropertyViolated when that, or the history, is wrong. */
   verify(): Promise<unknown>;
-}
-
-/** The same for a service on Raft. */
-export interface ReplicatedLoad extends Load {
   /** A few operations that overtake the clients that are disconnected in a call; undefined if there are no such clients. */
   overtaking?(): (() => Promise<unknown>) | undefined;
   /** Commits a small entry. */
@@ -55,7 +51,7 @@ export function drawLosses(cluster: Cluster, draws: Draws, callers: Nodes, calle
 export function disturb(
   { world }: Cluster,
   nemesis: Nemesis,
-  { load, events }: { load: Pick<Load, 'work' | 'ask'>; events: number },
+  { load, events }: { load: Pick<ReplicatedLoad, 'work' | 'ask'>; events: number },
 ): Promise<void> {
   const endMs = world.nowMs + ROUND_MS;
   return nemesis.disturb({

@@ -1,14 +1,20 @@
+import { submissionsReturn } from '../../../contract/rsm.ts';
 import { linearizability } from '../../../contract/services.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { World } from '../../../harness/world.ts';
-import { expectPrompt, isPrompt } from '../../key-value/expect-prompt.ts';
+import { expectPrompt, isPrompt } from '../../key-value/pace.ts';
 import type { Reader } from '../../key-value/read-without-minorities.ts';
 import type { ServiceGroup, ServiceGroupOptions } from '../../key-value/service-group.ts';
 import { expectSizes, expectSmallSnapshots, isTrimmed } from '../../key-value/sizes.ts';
+import { evidence } from '../../lab-test/evidence.ts';
 import type { LabEntry } from '../../lab-test/lab-entry.ts';
 import type { LabTest } from '../../lab-test/lab-test.ts';
+import { cut } from '../../lab-test/observations/queries.ts';
+import { OpenRequests } from '../../lab-test/open-requests.ts';
 import { requireMinimum } from '../../lab-test/require-minimum.ts';
+import { within } from '../../lab-test/within.ts';
 import { lagOf } from '../../servers/lag.ts';
+import type { ServerGroup } from '../../servers/server-group.ts';
 import { defineSearch, type SearchSize } from '../define-search.ts';
 import { Draws } from '../draws.ts';
 import { expectLeaderStays } from '../expect-leader-stays.ts';
@@ -17,7 +23,6 @@ import type { Trigger } from '../triggers.ts';
 import { ClientPool } from './client-pool.ts';
 import { expectKeptUp, playRounds, type ReplicatedLoad, SERVICE_PREMISES } from './rounds.ts';
 import { Texts } from './texts.ts';
-import { watchUnanswered } from './unanswered-requests.ts';
 import type { StoreWorkload } from './workloads.ts';
 
 type Group<Clerk extends Reader> = ServiceGroup<Clerk, { op: string; key: string }, unknown>;
@@ -40,6 +45,39 @@ const OWN_KEY = 'own';
 const SLOW_OPERATIONS = 300;
 /** A server may look at the size of its log only when it applies an entry, or only now and then. */
 const TRIMMING = { entries: 10, pauseMs: 500 };
+
+const PATIENCE_MS = 30_000;
+
+/**
+ * Checks that the handlers of clients' requests return. A clerk that gives up on a server hides a call of `submit()`
+ * that is blocked for ever. The links of the clients must never be disabled: the network then discards replies unseen.
+ *
+ * @returns the check. Call it when every server has applied an entry of the latest term.
+ */
+function watchUnanswered(group: ServerGroup): () => Promise<void> {
+  const open = new OpenRequests(group.world, ({ from }) => !group.servers.includes(from));
+  return async () => {
+    const answered = new Promise<void>((resolve) => {
+      open.onAnswered = resolve;
+    });
+    if (open.all.size > 0) await within(group.world, PATIENCE_MS, answered);
+    const [first] = open.all;
+    if (first === undefined) return;
+    const [{ from, to, method, deliveredAtMs }, event] = first;
+    group.fail(submissionsReturn, {
+      kind: 'request-blocked',
+      node: to.spec.name,
+      from: from.spec.name,
+      method: cut(method),
+      arrived: event,
+      atMs: deliveredAtMs,
+      withinMs: PATIENCE_MS,
+      evidence: [
+        evidence('mistake', { node: to, event }, `gets ${method} from ${from.spec.name}, and does not answer`),
+      ],
+    });
+  };
+}
 
 /** The clients of a replicated key/value service in one run. */
 class ServiceLoad<Clerk extends Reader> implements ReplicatedLoad {

@@ -1,5 +1,5 @@
 import type { RandomStream } from '../../../base/random.ts';
-import type { SimNode } from '../../../harness/nodes/sim-node.ts';
+import type { Reader } from '../../key-value/read-without-minorities.ts';
 import type { VersionedClerk } from '../../key-value/versioned/versioned-clerk.ts';
 import type { Draws } from '../draws.ts';
 import type { Workload } from './client-pool.ts';
@@ -13,9 +13,7 @@ export interface StoreWorkload<Clerk> extends Workload<Clerk> {
   replace(clerk: Clerk, key: string, value: string): Promise<unknown>;
 }
 
-export interface AppendingClerk {
-  readonly node: SimNode;
-  get(key: string): Promise<unknown>;
+export interface AppendingClerk extends Reader {
   put(key: string, value: string): Promise<unknown>;
   append(key: string, value: string): Promise<unknown>;
 }

@@ -1,13 +1,13 @@
 import { electionSafety } from '../../../contract/raft.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
-import { type Clock, evidence } from '../../lab-test/evidence.ts';
+import { type Clock, evidence, type Sighting } from '../../lab-test/evidence.ts';
 import { PropertyViolated } from '../../lab-test/failure.ts';
 
 /** Two servers of the group must never lead in the same term, at the same time or one after the other. */
 export class ElectionSafety implements Observer {
   /** Term → the server that led in it. */
-  readonly #leaders = new Map<number, { node: SimNode; atMs: number; event: number }>();
+  readonly #leaders = new Map<number, Sighting>();
   readonly #clock: Clock;
 
   constructor(clock: Clock) {
@@ -18,7 +18,7 @@ export class ElectionSafety implements Observer {
     if (!isLeader) return;
     const known = this.#leaders.get(term);
     if (known === undefined) {
-      this.#leaders.set(term, { node, atMs: this.#clock.nowMs, event: this.#clock.event });
+      this.#leaders.set(term, { node, event: this.#clock.event });
     } else if (known.node !== node) {
       throw new PropertyViolated(electionSafety, {
         kind: 'two-leaders',
