@@ -58,9 +58,8 @@ func (p *preparation) adaptConstructors(e *editor, folder string, file *ast.File
 }
 
 func (p *preparation) adapt(e *editor, folder string, file *ast.File, name string, handOut constructor) {
-	for _, decl := range file.Decls {
-		function, ok := decl.(*ast.FuncDecl)
-		if !ok || handOut.parameters == 0 || function.Recv != nil || function.Name.Name != name || function.Type.Results == nil {
+	for _, function := range functionsOf(file) {
+		if handOut.parameters == 0 || function.Recv != nil || function.Name.Name != name || function.Type.Results == nil {
 			continue
 		}
 		parameters, arguments := []string{}, []string{}
@@ -86,7 +85,6 @@ func (p *preparation) adapt(e *editor, folder string, file *ast.File, name strin
 		// Our files in the same package call it by its name alone.
 		host.Answer("constructors", folder+":= "+handOut.name, ":= "+own)
 		change := fmt.Sprintf("%s.%s has another name or more parameters", file.Name.Name, handOut.name)
-		e.callsNode = true
 		e.insert(function.End(), fmt.Sprintf("; func %s(%s) %s { labsnode.ReliesOnChange(`tester`, %q, 0); return %s(%s) }", own, strings.Join(parameters, ", "),
 			e.text(function.Type.Results.List[0].Type), change, name, strings.Join(arguments, ", ")))
 	}

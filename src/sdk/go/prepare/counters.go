@@ -2,7 +2,6 @@ package main
 
 import (
 	"go/ast"
-	"go/token"
 	"regexp"
 	"strings"
 )
@@ -19,18 +18,11 @@ func (e *editor) registerCounters(file *ast.File, k *pkg) {
 		return regexp.MustCompile(strings.ReplaceAll(pattern, "NAME", name.Name)).Match(piecesWith(k.text, '{', name.Name))
 	}
 	for _, decl := range file.Decls {
-		variables, ok := decl.(*ast.GenDecl)
-		if !ok || variables.Tok != token.VAR {
-			continue
-		}
-		for _, spec := range variables.Specs {
-			for _, name := range spec.(*ast.ValueSpec).Names {
-				if name.Name != "_" && has(countsUp, name) && !has(countsThings, name) {
-					e.insert(decl.End(), "; func init() { labsnode.Counter(&"+name.Name+") }")
-					if k.usesOf(name.Name).givesIDs() {
-						e.insert(decl.End(), "; func init() { labsnode.IDCounter(&"+name.Name+") }")
-					}
-					e.callsNode = true
+		for _, name := range declaredIn(decl) {
+			if has(countsUp, name) && !has(countsThings, name) {
+				e.insert(decl.End(), "; func init() { labsnode.Counter(&"+name.Name+") }")
+				if k.usesOf(name.Name).givesIDs() {
+					e.insert(decl.End(), "; func init() { labsnode.IDCounter(&"+name.Name+") }")
 				}
 			}
 		}

@@ -1,8 +1,10 @@
 package main
 
 import (
+	"bytes"
 	"fmt"
 	"go/ast"
+	"regexp"
 	"strings"
 )
 
@@ -24,7 +26,6 @@ func (e *editor) forGoTest(file *ast.File, module string, isNative bool) {
 			// The course's labrpc has been copied by many others. A failure shows the variables of its servers.
 			if names := parameters(function); len(names) == 1 && names[0] != "_" {
 				e.insert(function.Body.Lbrace+1, fmt.Sprintf(` labsnode.Watch("", %s); `, names[0]))
-				e.callsNode = true
 			}
 		}
 		return true
@@ -48,15 +49,74 @@ func (e *editor) forGoTest(file *ast.File, module string, isNative bool) {
 
 // chargeSaves lets the course's persister take time, before it takes its lock and before the save is noted.
 func (e *editor) chargeSaves(file *ast.File) {
-	for _, decl := range file.Decls {
-		method, ok := decl.(*ast.FuncDecl)
-		if !ok || kindOf(method) != "save" || !isIn(method.Name.Name, "Save SaveRaftState SaveStateAndSnapshot") {
+	for _, method := range functionsOf(file) {
+		if kindOf(method) != "save" || !isIn(method.Name.Name, "Save SaveRaftState SaveStateAndSnapshot") {
 			continue
 		}
 		receiver, names := method.Recv.List[0].Type.(*ast.StarExpr), parameters(method)
 		if lastName(receiver.X) == "Persister" && len(names) > 0 && names[0] != "_" {
 			e.insert(method.Body.Lbrace+1, fmt.Sprintf(" labsnode.Saving(%s); ", names[0]))
-			e.callsNode = true
 		}
+	}
+}
+
+// announceLimit tells the machine of the time limit of the course's tester. The tester itself looks at it only at the
+// end, which a test that hangs never reaches. A tester of any other form announces nothing.
+func (e *editor) announceLimit(file *ast.File) {
+	if !bytes.Contains(e.source, []byte("time.Since(cfg.start)")) {
+		return
+	}
+	check := regexp.MustCompile(`^\{ if !cfg\.t\.Failed\(\) && time\.Since\(cfg\.start\) > (\d{1,6}) ?\* ?time\.Second \{ cfg\.t\.Fatalf?\(`)
+	var limit []string
+	var cleanup *ast.BlockStmt
+	isChecked := false
+	for _, function := range functionsOf(file) {
+		switch strings.ToLower(function.Name.Name) {
+		case "checktimeout":
+			limit = check.FindStringSubmatch(e.text(function.Body))
+		case "cleanup":
+			cleanup = function.Body
+			fallthrough
+		case "end":
+			isChecked = isChecked || strings.Contains(strings.ToLower(e.text(function.Body)), "cfg.checktimeout()")
+		}
+	}
+	if limit == nil || cleanup == nil || !isChecked {
+		return
+	}
+	e.insert(cleanup.Lbrace+1, " defer labsnode.LimitTime(0); ")
+	ast.Inspect(file, func(node ast.Node) bool {
+		if block, ok := node.(*ast.BlockStmt); ok {
+			for _, statement := range block.List {
+				if _, ok := statement.(*ast.AssignStmt); ok && e.text(statement) == "cfg.start = time.Now()" {
+					e.insert(statement.End(), "; labsnode.LimitTime("+limit[1]+")")
+				}
+			}
+		}
+		return true
+	})
+}
+
+// supplyShutdown leads syscall.Shutdown and its constants to src/sdk/go/test-sockets. With a patch of package syscall, Go
+// would compile nearly all of its library a second time.
+func (e *editor) supplyShutdown(file *ast.File, module string) {
+	// How the file names package syscall: empty after an import with a dot.
+	prefix, isUsed := "", false
+	ast.Inspect(file, func(node ast.Node) bool {
+		switch memberOf(file, "syscall", node) {
+		case "Shutdown", "SHUT_RD", "SHUT_WR", "SHUT_RDWR":
+			isUsed = true
+			if selector, ok := node.(*ast.SelectorExpr); ok {
+				prefix = e.text(selector.X) + "."
+				e.replace(selector.X, "labssockets")
+			} else {
+				e.insert(node.Pos(), "labssockets.")
+			}
+		}
+		return true
+	})
+	if isUsed {
+		e.insert(file.Name.End(), fmt.Sprintf("; import labssockets %q", module+"/labssockets"))
+		e.insert(file.Decls[len(file.Decls)-1].End(), "; var _ "+prefix+"Errno")
 	}
 }

@@ -98,3 +98,12 @@ func findEscapes(file *ast.File, found func(ast.Node, string)) {
 func isHook(name string) bool {
 	return strings.HasPrefix(name, "Labs") || name == "NewAt" || name == "SliceAt"
 }
+
+// Functions of package syscall that reach any address or descriptor, or another process.
+const rawCalls = "Syscall Syscall6 RawSyscall RawSyscall6 AllThreadsSyscall AllThreadsSyscall6 PtraceAttach"
+
+// isNativeEscape tells whether a member of Go's library gets around the language in a native program.
+func isNativeEscape(path, name string) bool {
+	return path == "syscall" && isIn(name, rawCalls) || path == "plugin" && name == "Open" ||
+		path == "runtime/debug" && name == "WriteHeapDump"
+}

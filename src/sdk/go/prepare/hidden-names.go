@@ -141,7 +141,7 @@ func (p *preparation) withoutHiding(path string, source []byte) []byte {
 			e.insert(name.End(), "_own")
 		}
 	}
-	return e.apply(source)
+	return e.apply()
 }
 
 // packageNames returns the identifiers that Go looks up in the package, and then among the predeclared ones.

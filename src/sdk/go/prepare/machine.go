@@ -28,17 +28,13 @@ func (e *editor) supplyMachine(file *ast.File, hasHome bool) {
 		if usual == "" || hasHome {
 			return true
 		}
-		e.callsNode = true
 		unless := fmt.Sprintf("labsnode.UsualPath(%q).Unless(", usual)
 		if call := called[node]; call != nil {
 			e.insert(call.Pos(), unless)
 			e.insert(call.Rparen, ")")
 			return true
 		}
-		e.insert(node.Pos(), "(func() (string, error) { return "+unless)
-		// What has been inserted after the statement comes later.
-		end := e.files.Position(node.End()).Offset
-		e.inserts[end] = "()) })" + e.inserts[end]
+		e.wrap(node, "(func() (string, error) { return "+unless, "()) })")
 		return true
 	})
 }

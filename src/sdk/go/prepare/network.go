@@ -18,9 +18,7 @@ func (p *preparation) connect(e *editor, file *ast.File) {
 	}
 }
 
-func (p *preparation) has(part string) bool {
-	return strings.Contains(" "+strings.Join(p.Parts, " ")+" ", " "+part+" ")
-}
+func (p *preparation) has(part string) bool { return isIn(part, strings.Join(p.Parts, " ")) }
 
 // replaceNetwork gives the file our package in place of Go's network packages, under the same names.
 func (e *editor) replaceNetwork(file *ast.File, module string) {

@@ -44,7 +44,6 @@ func (e *editor) noteCase(clause *ast.CommClause, number int, before token.Pos) 
 		return
 	}
 	e.insert(clause.Colon+1, fmt.Sprintf(` labsnode.Note("sent", %d); `, number))
-	e.callsNode = true
 	if e.offerLiteral(send, number) {
 		return
 	}

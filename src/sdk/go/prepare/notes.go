@@ -33,17 +33,12 @@ var stoppers = map[string]bool{"Kill": true, "Stop": true, "Shutdown": true}
 // addNotes inserts only code that compiles whatever the types are.
 func (e *editor) addNotes(file *ast.File) {
 	ast.Inspect(file, func(node ast.Node) bool {
+		e.noteSends(statementsOf(node))
 		switch node := node.(type) {
 		case *ast.FuncDecl:
 			if kind := kindOf(node); kind != "" {
 				e.noteFunction(node, kind)
 			}
-		case *ast.BlockStmt:
-			e.noteSends(node.List)
-		case *ast.CaseClause:
-			e.noteSends(node.Body)
-		case *ast.CommClause:
-			e.noteSends(node.Body)
 		case *ast.CallExpr:
 			if len(node.Args) == 2 && memberOf(file, "time", node.Fun) == "AfterFunc" {
 				e.wrap(node.Args[1], "labsnode.Labelled(", ")")
@@ -51,14 +46,6 @@ func (e *editor) addNotes(file *ast.File) {
 		}
 		return true
 	})
-}
-
-// wrap puts code around a node, inside of what has been put around it before.
-func (e *editor) wrap(node ast.Node, before, after string) {
-	e.insert(node.Pos(), before)
-	end := e.files.Position(node.End()).Offset
-	e.inserts[end] = after + e.inserts[end]
-	e.callsNode = true
 }
 
 func kindOf(function *ast.FuncDecl) string {
@@ -141,7 +128,6 @@ func (e *editor) noteFunction(function *ast.FuncDecl, kind string) {
 	}
 	e.insert(function.Body.Lbrace+1, fmt.Sprintf(` labsnode.Note(%q, %q, %s); defer labsnode.Note("return", %s); `,
 		kind, function.Name.Name, strings.Join(given, ", "), strings.Join(results, ", ")))
-	e.callsNode = true
 }
 
 // lacksResults finds a return that Go refuses, and would accept once the results have names.

@@ -34,11 +34,7 @@ func (u *variableUses) givesIDs() bool {
 // watchPackageVariables tells our package node of the variables that servers must not share (node/package-variables.go).
 func (p *preparation) watchPackageVariables(e *editor, path string, file *ast.File) {
 	for _, decl := range file.Decls {
-		variables, ok := decl.(*ast.GenDecl)
-		if !ok {
-			continue
-		}
-		for _, name := range declaredIn(&ast.DeclStmt{Decl: variables}) {
+		for _, name := range declaredIn(decl) {
 			if prints(name.Name) {
 				continue
 			}
@@ -46,7 +42,6 @@ func (p *preparation) watchPackageVariables(e *editor, path string, file *ast.Fi
 			if uses := p.of(filepath.Dir(path)).usesOf(name.Name); uses.matters() || uses == nil && name.IsExported() {
 				place := fmt.Sprintf("%s/%s:%d", p.Module, path, e.files.Position(name.Pos()).Line)
 				e.insert(decl.End(), fmt.Sprintf("; func init() { labsnode.PackageVariable(%q, %q, &%[1]s) }", name.Name, place))
-				e.callsNode = true
 			}
 		}
 	}
@@ -66,9 +61,8 @@ func (k *pkg) usesOf(name string) *variableUses {
 }
 
 func (k *pkg) noteUses(file *ast.File) {
-	for _, decl := range file.Decls {
-		function, ok := decl.(*ast.FuncDecl)
-		if !ok || function.Body == nil || function.Name.Name == "init" {
+	for _, function := range functionsOf(file) {
+		if function.Name.Name == "init" {
 			continue
 		}
 		var around []ast.Node
@@ -95,7 +89,7 @@ func (k *pkg) noteUses(file *ast.File) {
 // note takes one use of the variable, with the nodes around it from the outside in.
 func (u *variableUses) note(use ast.Node, around []ast.Node) {
 	for _, node := range around {
-		if call, ok := node.(*ast.CallExpr); ok && prints(calledName(call)) {
+		if call, ok := node.(*ast.CallExpr); ok && prints(lastName(call.Fun)) {
 			return
 		}
 	}
@@ -124,7 +118,7 @@ func (u *variableUses) note(use ast.Node, around []ast.Node) {
 				continue
 			}
 		case *ast.CallExpr:
-			if name := calledName(node); node.Fun == use || isLent {
+			if name := lastName(node.Fun); node.Fun == use || isLent {
 				isLent = false
 				if name == "Add" || strings.HasPrefix(name, "AddInt") || strings.HasPrefix(name, "AddUint") {
 					u.isAddedTo = true
@@ -160,16 +154,6 @@ func (u *variableUses) note(use ast.Node, around []ast.Node) {
 		}
 		return
 	}
-}
-
-func calledName(call *ast.CallExpr) string {
-	switch function := call.Fun.(type) {
-	case *ast.Ident:
-		return function.Name
-	case *ast.SelectorExpr:
-		return function.Sel.Name
-	}
-	return ""
 }
 
 // prints tells whether the name of a function or a variable says that it serves the output.

@@ -30,13 +30,8 @@ func (p *preparation) reduce(path string) {
 
 // isPlain tells whether a declaration needs no other one.
 func isPlain(decl *ast.GenDecl) bool {
-	plain := true
-	ast.Inspect(decl, func(node ast.Node) bool {
-		if name, ok := node.(*ast.Ident); ok {
-			isOwn := name.Obj != nil && decl.Pos() <= name.Obj.Pos() && name.Obj.Pos() < decl.End()
-			plain = plain && (isOwn || builtIn.MatchString(name.Name))
-		}
-		return plain
+	return !contains(decl, func(node ast.Node) bool {
+		name, ok := node.(*ast.Ident)
+		return ok && !isDeclaredWithin(name, decl) && !builtIn.MatchString(name.Name)
 	})
-	return plain
 }

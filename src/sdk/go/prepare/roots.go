@@ -12,9 +12,8 @@ func (e *editor) watchVariables(file *ast.File) {
 	for _, decl := range file.Decls {
 		switch decl := decl.(type) {
 		case *ast.GenDecl:
-			for _, name := range declaredIn(&ast.DeclStmt{Decl: decl}) {
+			for _, name := range declaredIn(decl) {
 				e.insert(decl.End(), fmt.Sprintf("; func init() { labsnode.Watch(%q, &%s) }", name.Name, name.Name))
-				e.callsNode = true
 			}
 		case *ast.FuncDecl:
 			if decl.Body != nil && (decl.Name.Name == "main" || registersHandlers(decl.Body)) {
@@ -31,7 +30,6 @@ func (e *editor) watchLocals(function *ast.FuncDecl) {
 		if reads[name.Obj] == 0 {
 			return ""
 		}
-		e.callsNode = true
 		// A closure has a copy of a variable that never changes. Taking its address would end that.
 		if isValue || writes[name.Obj] > 0 {
 			return fmt.Sprintf("labsnode.WatchLocal(%q, &%s)", name.Name, name.Name)
@@ -57,34 +55,30 @@ func (e *editor) watchLocals(function *ast.FuncDecl) {
 }
 
 func registersHandlers(body *ast.BlockStmt) bool {
-	found := false
-	ast.Inspect(body, func(node ast.Node) bool {
-		if selector, ok := node.(*ast.SelectorExpr); ok && selector.Sel.Name == "Handle" {
-			found = true
-		}
-		return !found
+	return contains(body, func(node ast.Node) bool {
+		selector, ok := node.(*ast.SelectorExpr)
+		return ok && selector.Sel.Name == "Handle"
 	})
-	return found
 }
 
-// declaredIn lists the new variables of a statement.
-func declaredIn(statement ast.Stmt) (names []*ast.Ident) {
+// declaredIn lists the new variables of a statement or a declaration.
+func declaredIn(code ast.Node) (names []*ast.Ident) {
 	add := func(node ast.Node) {
 		if name, ok := node.(*ast.Ident); ok && name.Name != "_" && name.Obj != nil && name.Obj.Pos() == name.Pos() {
 			names = append(names, name)
 		}
 	}
-	switch statement := statement.(type) {
+	switch code := code.(type) {
 	case *ast.AssignStmt:
-		for _, target := range statement.Lhs {
+		for _, target := range code.Lhs {
 			add(target)
 		}
 	case *ast.DeclStmt:
-		if decl := statement.Decl.(*ast.GenDecl); decl.Tok == token.VAR {
-			for _, spec := range decl.Specs {
-				for _, name := range spec.(*ast.ValueSpec).Names {
-					add(name)
-				}
+		return declaredIn(code.Decl)
+	case *ast.GenDecl:
+		for i := 0; code.Tok == token.VAR && i < len(code.Specs); i++ {
+			for _, name := range code.Specs[i].(*ast.ValueSpec).Names {
+				add(name)
 			}
 		}
 	}

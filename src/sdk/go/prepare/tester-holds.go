@@ -8,9 +8,8 @@ import (
 // markCrashes lets the tester of 2025 wait for paused goroutines before it kills a Raft. That tester takes an entry which the
 // killed server applies late for one of the restarted server, and no solution can close this gap.
 func (e *editor) markCrashes(file *ast.File) {
-	for _, decl := range file.Decls {
-		method, ok := decl.(*ast.FuncDecl)
-		if ok && method.Body != nil && method.Name.Name == "Kill" && method.Recv.NumFields() == 1 && firstName(method.Recv.List[0].Type) == "rfsrv" {
+	for _, method := range functionsOf(file) {
+		if method.Name.Name == "Kill" && method.Recv.NumFields() == 1 && firstName(method.Recv.List[0].Type) == "rfsrv" {
 			e.call(method.Body, "AwaitPauses")
 		}
 	}
@@ -22,16 +21,7 @@ func (e *editor) markSleeps(file *ast.File, path string) {
 		return
 	}
 	ast.Inspect(file, func(node ast.Node) bool {
-		var statements []ast.Stmt
-		switch node := node.(type) {
-		case *ast.BlockStmt:
-			statements = node.List
-		case *ast.CaseClause:
-			statements = node.Body
-		case *ast.CommClause:
-			statements = node.Body
-		}
-		for _, statement := range statements {
+		for _, statement := range statementsOf(node) {
 			if isSleep(file, statement) {
 				e.wrap(statement, "labsnode.Sleeps(); ", "; labsnode.Slept()")
 			}

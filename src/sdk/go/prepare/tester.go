@@ -10,7 +10,7 @@ import (
 )
 
 // The methods that the course's persister has had in any year.
-const persisterMethods = " Copy Checkpoint Save SaveRaftState SaveStateAndSnapshot ReadRaftState ReadSnapshot RaftStateSize SnapshotSize "
+const persisterMethods = "Copy Checkpoint Save SaveRaftState SaveStateAndSnapshot ReadRaftState ReadSnapshot RaftStateSize SnapshotSize"
 
 // forTester makes the changes for a lab whose servers the course's tester starts and connects with labrpc.
 func (p *preparation) forTester(e *editor, path string, file *ast.File) {
@@ -37,33 +37,26 @@ func (e *editor) declareStructs(file *ast.File) {
 	}
 	if pointers != "" {
 		e.insert(file.Decls[len(file.Decls)-1].End(), "; func init() { labsnode.Declares("+pointers+") }")
-		e.callsNode = true
 	}
 }
 
 // watchPersister lets every method that changes a persister tell the disk, in the end. A method that a student has added
 // to the course's file reports its caller.
 func (e *editor) watchPersister(file *ast.File) {
-	for _, decl := range file.Decls {
-		method, ok := decl.(*ast.FuncDecl)
-		if !ok || method.Recv == nil || method.Body == nil || len(method.Recv.List) == 0 || len(method.Recv.List[0].Names) == 0 {
+	for _, method := range functionsOf(file) {
+		if method.Recv.NumFields() == 0 || len(method.Recv.List[0].Names) == 0 {
 			continue
 		}
-		star, ok := method.Recv.List[0].Type.(*ast.StarExpr)
-		if !ok {
+		if star, ok := method.Recv.List[0].Type.(*ast.StarExpr); !ok || lastName(star.X) != "Persister" {
 			continue
 		}
 		receiver := method.Recv.List[0].Names[0].Name
-		if name, ok := star.X.(*ast.Ident); !ok || name.Name != "Persister" {
-			continue
-		}
 		name := method.Name.Name
-		isOriginal := strings.Contains(persisterMethods, " "+name+" ")
+		isOriginal := isIn(name, persisterMethods)
 		isReplaced := filepath.Base(e.files.Position(file.Pos()).Filename) == "persister.go"
 		// A helper of the other methods would go away together with its calls.
 		if isReplaced && !isOriginal && name != "String" && !bytes.Contains(e.source, []byte("."+name+"(")) {
 			e.insert(method.Body.Lbrace+1, fmt.Sprintf(` labsnode.ReliesOnChange("persister.go", "the Persister has the added method %s", 1); `, name))
-			e.callsNode = true
 		}
 		if strings.HasPrefix(name, "Save") || !isOriginal && assignsTo(method.Body, receiver) {
 			e.insert(method.Body.Lbrace+1, fmt.Sprintf(" defer %s.labsSaved(); ", receiver))
@@ -72,22 +65,21 @@ func (e *editor) watchPersister(file *ast.File) {
 }
 
 func assignsTo(body *ast.BlockStmt, receiver string) bool {
-	found := false
-	ast.Inspect(body, func(node ast.Node) bool {
+	return contains(body, func(node ast.Node) bool {
 		if assignment, ok := node.(*ast.AssignStmt); ok {
 			for _, target := range assignment.Lhs {
-				selector, ok := target.(*ast.SelectorExpr)
-				if !ok {
-					continue
-				}
-				if name, ok := selector.X.(*ast.Ident); ok && name.Name == receiver {
-					found = true
+				if selector, ok := target.(*ast.SelectorExpr); ok && isName(selector.X, receiver) {
+					return true
 				}
 			}
 		}
-		return true
+		return false
 	})
-	return found
+}
+
+func isName(expression ast.Expr, name string) bool {
+	identifier, ok := expression.(*ast.Ident)
+	return ok && identifier.Name == name
 }
 
 // registerEarly makes types known at the start that a function registers, such as StartKVServer: where the tester has one
@@ -112,7 +104,6 @@ func (e *editor) registerEarly(file *ast.File, packageText []byte) {
 	})
 	if calls != "" {
 		e.insert(file.Decls[len(file.Decls)-1].End(), "; func init() { if !labsnode.HasOwnProcesses.Holds() { "+calls+"} }")
-		e.callsNode = true
 	}
 }
 
@@ -127,35 +118,19 @@ func registers(node ast.Node) bool {
 
 // isSelfContained tells whether code means the same outside of its function.
 func isSelfContained(code ast.Node, scope *ast.Scope) bool {
-	holds := true
-	ast.Inspect(code, func(node ast.Node) bool {
-		if name, ok := node.(*ast.Ident); ok && name.Obj != nil && scope.Lookup(name.Name) != name.Obj {
-			holds = holds && name.Obj.Pos() >= code.Pos() && name.Obj.Pos() < code.End()
-		}
-		return holds
+	return !contains(code, func(node ast.Node) bool {
+		name, ok := node.(*ast.Ident)
+		return ok && name.Obj != nil && scope.Lookup(name.Name) != name.Obj && !isDeclaredWithin(name, code)
 	})
-	return holds
 }
 
 // awaitService lets a send on applyCh last until the service has the message (labsTaken in raft-observed).
 func (e *editor) awaitService(file *ast.File) {
 	ast.Inspect(file, func(node ast.Node) bool {
-		var statements []ast.Stmt
-		switch node := node.(type) {
-		case *ast.BlockStmt:
-			statements = node.List
-		case *ast.CaseClause:
-			statements = node.Body
-		case *ast.CommClause:
-			statements = node.Body
-		}
-		for _, statement := range statements {
+		for _, statement := range statementsOf(node) {
 			if send, ok := statement.(*ast.SendStmt); ok {
-				e.insert(send.Pos(), "{ labsTo := ")
+				e.wrap(send, "{ labsTo := ", "; if labsDone != nil { <-labsDone } }")
 				e.insert(send.Arrow, "; labsDone := labsTaken(labsTo); labsTo ")
-				// This comes before whatever else follows a send.
-				end := e.files.Position(send.End()).Offset
-				e.inserts[end] = "; if labsDone != nil { <-labsDone } }" + e.inserts[end]
 			}
 		}
 		return true
@@ -164,11 +139,7 @@ func (e *editor) awaitService(file *ast.File) {
 
 // observeRaft lets Raft's constructor and Snapshot begin with calls of ours (raft-observed).
 func (e *editor) observeRaft(file *ast.File, constructor string) {
-	for _, decl := range file.Decls {
-		function, ok := decl.(*ast.FuncDecl)
-		if !ok || function.Body == nil {
-			continue
-		}
+	for _, function := range functionsOf(file) {
 		names := parameters(function)
 		if function.Name.Name == constructor && function.Recv == nil && len(names) >= 4 {
 			e.insert(function.Body.Lbrace+1, fmt.Sprintf(" %s = labsObserve(%s, %s); ", names[3], names[2], names[3]))
@@ -178,14 +149,4 @@ func (e *editor) observeRaft(file *ast.File, constructor string) {
 		}
 	}
 	e.awaitService(file)
-}
-
-func parameters(function *ast.FuncDecl) []string {
-	names := []string{}
-	for _, field := range function.Type.Params.List {
-		for _, name := range field.Names {
-			names = append(names, name.Name)
-		}
-	}
-	return names
 }

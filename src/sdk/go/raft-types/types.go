@@ -6,6 +6,7 @@ import (
 	"unsafe"
 
 	"MODULE/labrpc"
+	labsnode "MODULE/labsnode"
 )
 
 type labsPersister = Persister
@@ -13,9 +14,10 @@ type labsApplyMsg = ApplyMsg
 
 var labsNodeOf = LabsNode
 
-// LabsServices returns the Raft server that a service has in a field, from which the course's tester takes it too, and what
-// serves RPCs: the service, Raft, and the servers between them, where one service stands on another, such as that of Lab 3.
-func LabsServices(service interface{}) (*Raft, []interface{}) {
+// LabsProgram takes the Raft server from a field of the service, as the course's tester does. RPCs go to the service, to Raft,
+// and to the servers between them, where one service stands on another, such as that of Lab 3.
+func LabsProgram(service interface{}) labsnode.Program {
+	labsnode.KillsAtEnd(service)
 	s := labsSearch{reach: map[uintptr]bool{}}
 	if !s.reachesRaft(reflect.ValueOf(service)) {
 		panic(fmt.Sprintf("%T has no field of type *raft.Raft, from which the tester takes the service's Raft server", service))
@@ -25,7 +27,7 @@ func LabsServices(service interface{}) (*Raft, []interface{}) {
 			labrpc.Unserved = append(labrpc.Unserved, each)
 		}
 	}
-	return s.raft, s.services
+	return labrpc.Replica(s.raft.GetState, s.services...)
 }
 
 type labsSearch struct {

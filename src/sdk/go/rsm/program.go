@@ -47,7 +47,7 @@ func LabsStart(n *labsnode.Node, config labsnode.Config) labsnode.Program {
 	persister := tester.LabsPersister(n, config.State, config.Snapshot)
 	rsm := MakeRSM(labrpc.MakeEnds(n, o.Servers), o.Me, persister, o.MaxRaftState, counter)
 	n.Watch(rsm)
-	program := tester.LabsReplica(rsm.Raft().GetState, rsm.Raft())
+	program := labrpc.Replica(rsm.Raft().GetState, rsm.Raft())
 	labsnode.KillsAtEnd(rsm.Raft())
 	getState := program.Call
 	program.Call = func(method, args string) string {

@@ -1,8 +1,6 @@
 package shardctrler
 
 import (
-	"fmt"
-
 	"MODULE/labrpc"
 	labsnode "MODULE/labsnode"
 	"MODULE/raft"
@@ -26,17 +24,9 @@ func LabsStart(n *labsnode.Node, config labsnode.Config) labsnode.Program {
 		n.Watch(clerk)
 		return labsnode.Program{Call: func(method, args string) string { return labsCall(clerk, method, labsnode.Values(args)) }}
 	}
+	// Only a call after := is redirected to a constructor that a student has changed (prepare/constructor.go).
 	sc := StartServer(ends, o.Me, raft.LabsPersister(n, config.State, config.Snapshot))
-	labsnode.KillsAtEnd(sc)
-	rf, services := raft.LabsServices(sc)
-	return labsnode.Program{
-		RPC:   labrpc.Serve(services...),
-		State: rf.GetState,
-		Call: func(method, _ string) string {
-			term, isLeader := rf.GetState()
-			return fmt.Sprintf(`{"term":%d,"isLeader":%t}`, term, isLeader)
-		},
-	}
+	return raft.LabsProgram(sc)
 }
 
 func labsCall(clerk *Clerk, method string, args []interface{}) string {

@@ -8,7 +8,7 @@ import (
 	"syscall"
 )
 
-// WebAssembly lacks these names of package syscall. src/sdk/go/prepare/shutdown.go leads them here.
+// WebAssembly lacks these names of package syscall. src/sdk/go/prepare/go-test.go leads them here.
 const (
 	SHUT_RD = iota
 	SHUT_WR

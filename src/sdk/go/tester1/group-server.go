@@ -1,7 +1,6 @@
 package tester
 
 import (
-	"fmt"
 	"time"
 
 	"MODULE/labrpc"
@@ -22,7 +21,7 @@ func LabsGroupServer(n *node.Node, config node.Config, start interface{}) node.P
 	labrpc.Decode(config.Options, &o)
 	persister := LabsPersister(n, config.State, config.Snapshot)
 	services := LabsServices(start, labrpc.MakeEnds(n, o.Servers), Tgid(o.Gid), o.Me, persister, o.MaxRaftState)
-	return LabsReplica(stateOf(services), services...)
+	return labrpc.Replica(stateOf(services), services...)
 }
 
 // stateOf finds the method that tells term and role.
@@ -57,7 +56,7 @@ func LabsLocalGroup(start interface{}) node.Program {
 	}
 	for me := range group {
 		services := LabsServices(start, ends, Tgid(GRP0), me, MakePersister(), -1)
-		group[me] = LabsReplica(stateOf(services), services...)
+		group[me] = labrpc.Replica(stateOf(services), services...)
 	}
 	return node.Program{RPC: func(method, args string) string {
 		for ; ; time.Sleep(10 * time.Millisecond) {
@@ -68,16 +67,4 @@ func LabsLocalGroup(start interface{}) node.Program {
 			}
 		}
 	}}
-}
-
-// LabsReplica is a program that tells the state of its Raft, and nothing else.
-func LabsReplica(getState func() (int, bool), services ...interface{}) node.Program {
-	return node.Program{
-		RPC:   labrpc.Serve(services...),
-		State: getState,
-		Call: func(method, _ string) string {
-			term, isLeader := getState()
-			return fmt.Sprintf(`{"term":%d,"isLeader":%t}`, term, isLeader)
-		},
-	}
 }

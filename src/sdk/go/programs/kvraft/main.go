@@ -2,8 +2,6 @@
 package main
 
 import (
-	"fmt"
-
 	// Until 2019 the package in this folder was raftkv.
 	kvraft "MODULE/kvraft"
 	"MODULE/labrpc"
@@ -26,22 +24,8 @@ func start(n *node.Node, config node.Config) node.Program {
 	if config.Program == "clerk" {
 		clerk := kvraft.MakeClerk(ends)
 		n.Watch(clerk)
-		operations := labrpc.Clerk{
-			Get:    clerk.Get,
-			Put:    func(key, value string) { clerk.Put(key, value) },
-			Append: func(key, value string) { clerk.Append(key, value) },
-		}
-		return node.Program{Call: func(method, args string) string { return labrpc.CallClerk(operations, method, args) }}
+		return labrpc.Clerk(clerk.Get, func(key, value string) { clerk.Put(key, value) }, func(key, value string) { clerk.Append(key, value) })
 	}
 	kv := kvraft.StartKVServer(ends, o.Me, raft.LabsPersister(n, config.State, config.Snapshot), o.MaxRaftState)
-	node.KillsAtEnd(kv)
-	rf, services := raft.LabsServices(kv)
-	return node.Program{
-		RPC:   labrpc.Serve(services...),
-		State: rf.GetState,
-		Call: func(method, _ string) string {
-			term, isLeader := rf.GetState()
-			return fmt.Sprintf(`{"term":%d,"isLeader":%t}`, term, isLeader)
-		},
-	}
+	return raft.LabsProgram(kv)
 }

@@ -39,16 +39,9 @@ func start(n *node.Node, config node.Config) node.Program {
 	if config.Program == "shardkvClerk" {
 		clerk := shardkv.MakeClerk(ctrlers, makeEnd)
 		n.Watch(clerk)
-		operations := labrpc.Clerk{
-			Get:    clerk.Get,
-			Put:    func(key, value string) { clerk.Put(key, value) },
-			Append: func(key, value string) { clerk.Append(key, value) },
-		}
-		return node.Program{Call: func(method, args string) string { return labrpc.CallClerk(operations, method, args) }}
+		return labrpc.Clerk(clerk.Get, func(key, value string) { clerk.Put(key, value) }, func(key, value string) { clerk.Append(key, value) })
 	}
 	persister := raft.LabsPersister(n, config.State, config.Snapshot)
 	kv := shardkv.StartServer(labrpc.MakeEnds(n, o.Servers), o.Me, persister, o.MaxRaftState, o.Gid, ctrlers, makeEnd)
-	node.KillsAtEnd(kv)
-	rf, services := raft.LabsServices(kv)
-	return node.Program{RPC: labrpc.Serve(services...), State: rf.GetState}
+	return raft.LabsProgram(kv)
 }
