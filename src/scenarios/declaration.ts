@@ -1,7 +1,7 @@
 import type { Minimum, ScenarioOptions } from '../sdk/scenario.ts';
 import { partOf } from '../testkit/lab-test/lab-test.ts';
 import type { DeclaredLab, DeclaredScenario, ScenarioFile } from '../testkit/lab-test/user-scenario.ts';
-import { expectFields, expectTexts, expectValue, type Fields, FLAG, FROM_ZERO } from './expect-value.ts';
+import { expectFields, expectValue, type Fields, FLAG, FROM_ZERO } from './expect-value.ts';
 import { Mistake } from './mistake.ts';
 import { type Definition, declaredLab, expectTestOf, TEST_OPTIONS } from './own-lab/definition.ts';
 import { isOffered, OFFERED_PARTS } from './parts.ts';
@@ -31,7 +31,7 @@ const OPTIONS: Fields<ScenarioOptions> = {
 
 /** @param lab present for a test of a lecturer's lab, whose name gets that of the lab in front. @throws Mistake */
 export function declarationOf(name: string, rest: readonly unknown[], lab?: DeclaredLab): Declaration {
-  expectTexts({ name });
+  expectValue(typeof name === 'string', 'a string as the name', name);
   const part = partOf(name);
   if (lab) expectValue(name.includes('/'), `a part and a name, such as '${Object.keys(lab.parts)[0]}/my-test'`, name);
   else if (!isOffered(part)) {

@@ -12,11 +12,6 @@ export function expectValue(isRight: boolean, expected: string, value: unknown):
   );
 }
 
-export function expectTexts(texts: Readonly<Record<string, unknown>>): void {
-  for (const [name, text] of Object.entries(texts))
-    expectValue(typeof text === 'string', `a string as the ${name}`, text);
-}
-
 /** For each key of an object: what its value has to be, and the check. */
 export type Fields<Options> = Record<keyof Options, Field>;
 export type Field = readonly [expected: string, isRight: (value: unknown) => boolean];

@@ -14,9 +14,9 @@ export function isOffered(part: string): part is keyof Parts {
   return Object.hasOwn(OFFERED_PARTS, part);
 }
 
-/** The part of a scenario that has been loaded. */
-export function offeredPartOf(name: string): keyof Parts {
+/** The offer for a scenario that has been loaded. */
+export function offerFor(name: string): Offer {
   const part = partOf(name);
   assert(isOffered(part), `${part} can have scenarios`);
-  return part;
+  return OFFERED_PARTS[part];
 }

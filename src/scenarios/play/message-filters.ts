@@ -28,11 +28,6 @@ export class MessageFilters {
     return this.added.filter(({ isActive }) => isActive);
   }
 
-  /** Those that may have caught nothing only because the solution has other names. */
-  get unmatched(): Filter[] {
-    return this.added.filter((filter) => filter.missedMethods.size > 0);
-  }
-
   add(action: 'drop' | 'hold', given: MessageFilter): Filter {
     expectFields(given, FIELDS);
     const filter = new Filter(this.#run, action, given);
@@ -42,10 +37,6 @@ export class MessageFilters {
 
   endAll(): void {
     for (const filter of this.added) filter.end();
-  }
-
-  onlyWatch(): void {
-    for (const filter of this.added) filter.onlyWatch();
   }
 
   failHeldCalls(): boolean {

@@ -7,7 +7,7 @@ import { Mistake } from '../mistake.ts';
 import { playableAddedTest } from '../own-lab/added-tests.ts';
 import { ruleOf } from '../own-lab/record.ts';
 import { ownLabSetup } from '../own-lab/setup.ts';
-import { OFFERED_PARTS, offeredPartOf } from '../parts.ts';
+import { offerFor } from '../parts.ts';
 import type { OpenRealm } from '../protocol.ts';
 import { openVmRealm } from '../realms/vm-realm.ts';
 import { setupOf } from '../verbs/setup.ts';
@@ -32,7 +32,7 @@ export function playableTest(test: LabTest, openRealm: OpenRealm = openVmRealm):
 }
 
 function offeredSetup(driver: Driver, { name, options }: UserScenario): Setup {
-  const offer = OFFERED_PARTS[offeredPartOf(name)];
+  const offer = offerFor(name);
   const {
     servers = 3,
     unreliable,

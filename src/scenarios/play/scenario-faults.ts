@@ -50,7 +50,7 @@ export class ScenarioFaults {
     this.repairLinks();
     for (const server of this.#skewed()) cluster.setClock(server, 1);
     endObstacles(cluster.world, [], cluster.faults);
-    this.#filters.onlyWatch();
+    for (const filter of this.#filters.added) filter.onlyWatch();
   }
 
   repairLinks(): void {

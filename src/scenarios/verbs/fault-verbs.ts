@@ -45,7 +45,7 @@ const restartable: Kind = (given, scope) => {
   );
 };
 
-const CRASHES: Table<Crashes> = {
+export const CRASHES: Table<Crashes> = {
   crash: { takesAll: servers },
   crashAfter: {
     takes: [
@@ -67,11 +67,6 @@ const CRASHES: Table<Crashes> = {
   setClock: { takes: [server, checked('a rate from 0.1 to 10', (given) => isBetween(0.1, 10, given))] },
   sizes: { takes: [server] },
 };
-
-/** @param among the servers that have a disk. */
-export function crashVerbs(context: Context, among: readonly SimNode[]): Crashes {
-  return expose(context, context.cluster, CRASHES, among);
-}
 
 export function networkVerbs(context: Context): Network {
   const { driver, handles, filters, cluster, faults } = context;

@@ -4,7 +4,7 @@ import { Context, type Setup } from '../play/context.ts';
 import type { Driver } from '../play/driver.ts';
 import { brokenScenario } from '../play/verdicts.ts';
 import { expose } from './expose.ts';
-import { crashVerbs, networkVerbs } from './fault-verbs.ts';
+import { CRASHES, networkVerbs } from './fault-verbs.ts';
 import { groupVerbs, OWN_VERBS, shardVerbs, storeVerbs } from './lab-verbs.ts';
 import { simulationVerbs } from './simulation-verbs.ts';
 
@@ -18,7 +18,7 @@ export function setupOf(driver: Driver, playground: Playground): Setup {
     context,
     verbs: {
       ...(lastingFault ? simulationVerbs(context, lastingFault) : networkVerbs(context)),
-      ...(crashable && crashVerbs(context, crashable)),
+      ...(crashable && expose(context, context.cluster, CRASHES, crashable)),
       ...(group && groupVerbs(context, group)),
       ...(store && storeVerbs(context, store)),
       ...(shards && shardVerbs(context, shards)),

@@ -1,13 +1,8 @@
 import type { KeyValue } from '../mapreduce.ts';
+import type { NodeRuntime } from '../runtime.ts';
 
-/** The worker process, as the application that runs in it can disturb it. */
-export interface ApplicationProcess {
-  sleep(ms: number): Promise<void>;
-  /** A number in [0, 1). */
-  random(): number;
-  /** Ends the process; the promise never resolves. */
-  exit(code: number): Promise<never>;
-}
+/** Takes time, or ends the worker's process, before a call with this file name or key. */
+export type Disturbance = (name: string, process: Pick<NodeRuntime, 'exit'>) => Promise<void>;
 
 /**
  * An application of MapReduce (Go: a plugin of `mrapps`): two pure functions, and the disturbances of the worker
@@ -16,10 +11,8 @@ export interface ApplicationProcess {
 export interface Application {
   map(fileName: string, content: string): KeyValue[];
   reduce(key: string, values: readonly string[]): string;
-  /** Takes time, or ends the process, before a call of `map`. */
-  disturbMap?(process: ApplicationProcess, fileName: string): Promise<void>;
-  /** The same before a call of `reduce`. */
-  disturbReduce?(process: ApplicationProcess, key: string): Promise<void>;
+  disturbMap?: Disturbance;
+  disturbReduce?: Disturbance;
 }
 
 export type ApplicationName =
@@ -42,17 +35,17 @@ export const APPLICATIONS: Readonly<Record<ApplicationName, Application>> = {
     reduce: (_word, fileNames) => `${fileNames.length} ${[...fileNames].sort().join(',')}`,
   },
   // Every map takes a second: do they run in parallel?
-  mtiming: { map: (fileName) => [counted(fileName)], reduce: count, disturbMap: (process) => process.sleep(1_000) },
+  mtiming: { map: (fileName) => [counted(fileName)], reduce: count, disturbMap: () => sleep(1_000) },
   // The same for every reduce.
-  rtiming: { map: tenKeys, reduce: count, disturbReduce: (process) => process.sleep(1_000) },
+  rtiming: { map: tenKeys, reduce: count, disturbReduce: () => sleep(1_000) },
   // Every map takes two to five seconds, which is slow but no reason to run it again.
-  jobcount: { map: tenKeys, reduce: count, disturbMap: (process) => process.sleep(2_000 + process.random() * 3_000) },
+  jobcount: { map: tenKeys, reduce: count, disturbMap: () => sleep(2_000 + Math.random() * 3_000) },
   // Some reduces take long: does everybody wait for them?
   early_exit: {
     map: (fileName) => [counted(fileName)],
     reduce: count,
-    async disturbReduce(process, fileName) {
-      if (/sherlock|tom/.test(fileName)) await process.sleep(3_000);
+    async disturbReduce(fileName) {
+      if (/sherlock|tom/.test(fileName)) await sleep(3_000);
     },
   },
   crash: { map: fourFacts, reduce: joinSorted, disturbMap: crashOrDelay, disturbReduce: crashOrDelay },
@@ -91,8 +84,13 @@ function joinSorted(_key: string, values: readonly string[]): string {
 }
 
 /** Every third call ends the process, and another third takes up to ten seconds. */
-async function crashOrDelay(process: ApplicationProcess): Promise<void> {
-  const fate = process.random();
-  if (fate < 0.33) await process.exit(1);
-  else if (fate < 0.66) await process.sleep(process.random() * 9_999);
+async function crashOrDelay(_name: string, process: Pick<NodeRuntime, 'exit'>): Promise<void> {
+  const fate = Math.random();
+  // The call must never return.
+  if (fate < 0.33) await new Promise(() => process.exit(1));
+  else if (fate < 0.66) await sleep(Math.random() * 9_999);
+}
+
+function sleep(ms: number): Promise<void> {
+  return new Promise((resolve) => setTimeout(resolve, ms));
 }

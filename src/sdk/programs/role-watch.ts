@@ -22,25 +22,15 @@ export class RoleWatch {
 
   sample(): void {
     if (!this.#isSampling) return;
-    const state: unknown = this.#raft.getState();
-    if (!isState(state)) {
-      this.#isSampling = false;
-      return;
-    }
-    if (state.term === this.#term && state.isLeader === this.#isLeader) return;
+    const state = this.#raft.getState();
+    this.#isSampling = isState(state);
+    if (!this.#isSampling || (state.term === this.#term && state.isLeader === this.#isLeader)) return;
     this.#term = state.term;
     this.#isLeader = state.isLeader;
     this.#runtime.role(state.term, state.isLeader);
   }
 }
 
-function isState(value: unknown): value is RaftState {
-  const state = value as Partial<RaftState> | null;
-  return (
-    typeof state === 'object' &&
-    state !== null &&
-    Number.isSafeInteger(state.term) &&
-    (state.term as number) >= 0 &&
-    typeof state.isLeader === 'boolean'
-  );
+function isState(state: RaftState | undefined): boolean {
+  return typeof state?.isLeader === 'boolean' && Number.isSafeInteger(state.term) && state.term >= 0;
 }

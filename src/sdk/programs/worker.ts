@@ -1,7 +1,6 @@
 import type { FileSystem, KeyValue, RunWorker } from '../mapreduce.ts';
 import type { NodeRuntime, Program, ProgramFactory } from '../runtime.ts';
-import type { ApplicationProcess } from './applications.ts';
-import { APPLICATIONS, type ApplicationName } from './applications.ts';
+import { APPLICATIONS, type ApplicationName, type Disturbance } from './applications.ts';
 import { makePeer } from './peers.ts';
 
 export type TaskKind = 'map' | 'reduce';
@@ -23,18 +22,17 @@ export function workerProgram(exports: { runWorker: RunWorker }): ProgramFactory
   return (runtime: NodeRuntime<WorkerOptions>): Program => {
     const { coordinator, pid, application, holds } = runtime.options;
     const { map, reduce, disturbMap, disturbReduce } = APPLICATIONS[application];
-    const process = processOf(runtime);
     const gates = new Map(holds.map((kind) => [kind, makeGate()]));
 
     async function observed<T>(
       kind: TaskKind,
       name: string,
-      disturb: Disturb | undefined,
+      disturb: Disturbance | undefined,
       compute: () => T,
     ): Promise<T> {
       runtime.observe(`${kind}-begin`, name);
       await gates.get(kind)?.opened;
-      await disturb?.(process, name);
+      await disturb?.(name, runtime);
       const result = compute();
       runtime.observe(`${kind}-end`, name);
       return result;
@@ -73,20 +71,7 @@ function makeGate(): { opened: Promise<void>; open(): void } {
   const opened = new Promise<void>((resolve) => {
     open = resolve;
   });
-  return { opened, open: () => open() };
-}
-
-type Disturb = (process: ApplicationProcess, name: string) => Promise<void>;
-
-function processOf(runtime: Pick<NodeRuntime, 'exit'>): ApplicationProcess {
-  return {
-    sleep: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
-    random: () => Math.random(),
-    exit(code) {
-      runtime.exit(code);
-      return new Promise(() => {});
-    },
-  };
+  return { opened, open };
 }
 
 function requireTexts(name: string, values: readonly unknown[]): void {
