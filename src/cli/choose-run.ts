@@ -60,31 +60,25 @@ export function chooseRun<Options extends CodeOptions>(
 }
 
 function causeOf(last: LastRun | undefined, { tests: [test] }: Course, number = '1'): LastRun['causes'][number] {
+  const noRun = (message: string, hint: string) => new LabsError('bad-token', message, { hint });
   const cause = last?.causes[Number(number) - 1];
   if (cause?.realClock !== undefined) {
     const { test, reason } = cause.realClock;
-    throw new LabsError(
-      'bad-token',
+    throw noRun(
       `the real clock decided that run of ${test}, so it cannot be repeated: ${reason}`,
-      {
-        hint: `\`labs test ${test} -v\` makes a new run, and shows its output`,
-      },
+      `\`labs test ${test} -v\` makes a new run, and shows its output`,
     );
   }
   if (cause !== undefined) return cause;
   const other = `name a test or a replay token${test ? `, such as ${test.id} or ${tokenOf({ test, seed: 17 })}` : ''}`;
   if (last === undefined)
-    throw new LabsError('bad-token', 'no test has run for this folder yet', {
-      hint: `run \`labs test\` first, and mend any build errors; or ${other}`,
-    });
+    throw noRun(
+      '`labs test` has no report for this folder yet',
+      `run it first, and mend any build errors; or ${other}`,
+    );
   const { length } = last.causes;
-  if (length === 0)
-    throw new LabsError('bad-token', `the last \`labs ${last.command}\` had no error and no warning`, { hint: other });
-  throw new LabsError(
-    'bad-token',
-    `the last \`labs ${last.command}\` has no error or warning with the number ${number}`,
-    {
-      hint: length === 1 ? 'it has only number 1' : `expected a number from 1 to ${length}`,
-    },
-  );
+  const command = `the last \`labs ${last.command}\``;
+  if (length === 0) throw noRun(`${command} had no error and no warning`, other);
+  const hint = length === 1 ? 'it has only number 1' : `expected a number from 1 to ${length}`;
+  throw noRun(`${command} has no error or warning with the number ${number}`, hint);
 }

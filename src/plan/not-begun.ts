@@ -3,7 +3,7 @@ import { namesOneTest } from '../config/names.ts';
 import type { NextStep } from '../report/closing-lines.ts';
 import type { Stub, Submission } from '../submission/submission.ts';
 import type { LabEntry } from '../testkit/lab-test/lab-entry.ts';
-import { partOf } from '../testkit/lab-test/lab-test.ts';
+import { type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
 import type { PlannedRun } from '../verdict/planned-run.ts';
 import type { TestOptions } from './options.ts';
 import { styleOf } from './plan-reports.ts';
@@ -14,6 +14,11 @@ import type { Workspace } from './workspace.ts';
 export function whereToStart(entry: LabEntry, submission: Submission): string | undefined {
   const stub = submission.stubOf?.(entry);
   return stub && startText(stub);
+}
+
+/** The sentence about a lab that is not begun. Our parts have the course's numbers for labs, but a lecturer's parts do not. */
+export function notBegunNote({ id, scenario }: LabTest, lab: LabEntry, start: string): string {
+  return `Lab ${scenario?.lab ? lab.name : `${partOf(id)} (${lab.name})`} is not begun: ${start}.`;
 }
 
 function startText(stub: Stub): string {
@@ -63,7 +68,7 @@ export function notBegun(
       if (stub === undefined) continue;
       const begun = new Set(tests.slice(0, position).map(({ id }) => partOf(id)));
       const own = all.filter((plannedRun) => !begun.has(partOf(plannedRun.test.id)));
-      const note = `Lab ${partOf(first.id)} (${entry.name}) is not begun: ${startText(stub)}.`;
+      const note = notBegunNote(first, entry, startText(stub));
       return [{ own, id: first.id, lab: entry.name, isOurs: !first.scenario?.lab, note, isPart: ofLab === undefined }];
     }
     return [];

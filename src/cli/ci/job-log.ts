@@ -1,7 +1,7 @@
 import chalk from 'chalk';
 import { groupBy } from '../../base/group-by.ts';
 import { untestedGoNote } from '../../execution/seeking-races.ts';
-import { whereToStart } from '../../plan/not-begun.ts';
+import { notBegunNote, whereToStart } from '../../plan/not-begun.ts';
 import { type Plan, runsOf } from '../../plan/plan.ts';
 import { asideLines, leftOutIn } from '../../report/asides.ts';
 import { baseSections } from '../../report/base-sections.ts';
@@ -14,7 +14,7 @@ import { closingText, partHeading } from '../../report/formats/list.ts';
 import { judge } from '../../report/judgement.ts';
 import { MAX_TEXT_CHARS, presentable } from '../../report/presentable.ts';
 import { VERDICT_MARKS } from '../../report/verdict-lines.ts';
-import { partOf } from '../../testkit/lab-test/lab-test.ts';
+
 import { windowColumns } from '../window-columns.ts';
 import type { CiResult } from './run-plan.ts';
 
@@ -66,7 +66,7 @@ export function stubsOf({ tests, standIns, workspace, settings }: Plan): { ids: 
   return [...groupBy([...tests, ...standIns], ({ test }) => test.lab ?? test.entry)].flatMap(([lab, own]) => {
     const start = whereToStart(lab, workspace.submission);
     const ids = own.map(({ test }) => test.id);
-    return start ? { ids, note: `Lab ${partOf(own[0].test.id)} (${lab.name}) is not begun: ${start}.` } : [];
+    return start ? { ids, note: notBegunNote(own[0].test, lab, start) } : [];
   });
 }
 

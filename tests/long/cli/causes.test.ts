@@ -65,7 +65,7 @@ test('explain, replay and shrink take a number or a test of the last report', as
     const { stdout, stderr } = await labs(words, { cwd });
     return stdout + stderr;
   };
-  expect(await told('explain')).toContain('no test has run for this folder yet');
+  expect(await told('explain')).toContain('`labs test` has no report for this folder yet');
   await report(cwd, ...TESTS);
   expect(await told('explain')).toMatch(/^next: .* explain 1\/wc@1v\d+ /m);
   expect(await told('replay', '2')).toContain('FAIL 2C/figure-8-commit');

@@ -78,7 +78,7 @@ test('after a build error, labs explain does not claim that labs test has never 
   const cwd = folderWith({ 'raft.ts': 'export function makeRaft( {' });
   await labs(['test', '2A', '--course', '2022'], { cwd });
   const { stderr } = await labs(['explain'], { cwd });
-  expect(stderr).toMatch(/^error: no test has run for this folder yet\nhint: .*mend any build errors/m);
+  expect(stderr).toMatch(/^error: `labs test` has no report for this folder yet\nhint: .*mend any build errors/m);
 });
 
 test('a lock that ignores a refusal on a reliable network hears nothing of ErrMaybe', async () => {

@@ -24,7 +24,8 @@ test('a student reads the instructions, finds a bug, and writes a test of her ow
   expect((await run('list')).stdout).toMatch(
     /tally\/adding, 2 points[\s\S]*restart +3 .*\n.*the total survives a crash\n/,
   );
-  expect((await run('test')).stdout).toMatch(/is not begun: start in tally\.ts[\s\S]*labs help tally/);
+  expect((await run('test')).stdout).toMatch(/^Lab tally is not begun: start in tally\.ts[\s\S]*labs help tally/m);
+  expect((await run('ci --host vm')).stdout).toMatch(/^Lab tally is not begun: start in tally\.ts/m);
 
   writeFiles(cwd, { 'tally.ts': FORGETFUL });
   const tested = await run('test');

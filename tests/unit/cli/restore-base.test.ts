@@ -160,6 +160,11 @@ describe('a part of the base', () => {
   });
 });
 
+it('an unknown base is to be fetched only if the repository has a remote', async () => {
+  await expect(baseOf(edited(), 'trunk')).rejects.toHaveProperty('hint', expect.stringContaining('`git branch`'));
+  await expect(baseOf(cloneOf(edited()), 'trunk')).rejects.toHaveProperty('hint', expect.stringContaining('git fetch'));
+});
+
 describe('a gap', () => {
   const NAMED = { ...CODE, ...config({ scenarios: [{ file: 'staff/a.scenario.ts', points: 1 }] }) };
 

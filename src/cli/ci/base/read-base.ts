@@ -29,11 +29,8 @@ export function readBase(ref: string): Base {
   }
   const repository = realPath(git('.', ['rev-parse', '--show-toplevel']));
   const commit = findCommit(repository, ref);
-  if (commit === undefined) {
-    throw new LabsError('no-base', `the base '${ref}' is not a commit of this clone`, {
-      hint: `check the name, or fetch it: \`git fetch ${fetchArguments(ref).map(shellWord).join(' ')}\``,
-    });
-  }
+  if (commit === undefined)
+    throw new LabsError('no-base', `the base '${ref}' is not a commit of this clone`, { hint: remedyFor(ref) });
   const tree = temporaryTree();
   const gaps = writeCommit(repository, commit, tree);
   mkdirSync(tree.workingFolder, { recursive: true });
@@ -42,6 +39,11 @@ export function readBase(ref: string): Base {
 
 export function findCommit(repository: string, ref: string): string | undefined {
   return orNothing(() => git(repository, ['rev-parse', '--verify', `${ref}^{commit}`]));
+}
+
+function remedyFor(ref: string): string {
+  if (git('.', ['remote']) === '') return 'name one of your commits or branches, which `git branch` lists';
+  return `check the name, or fetch it: \`git fetch ${fetchArguments(ref).map(shellWord).join(' ')}\``;
 }
 
 /** The arguments of `git fetch` after which `ref` names a commit, even in a shallow clone of one branch. */
