@@ -1,6 +1,7 @@
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, delimiter, dirname, join, resolve } from 'node:path';
+import { orElse } from '../base/or-else.ts';
 import { packagePath } from '../base/package-path.ts';
 import { shellWord } from '../base/shell-word.ts';
 
@@ -25,12 +26,8 @@ export function labsCommand(folder: string): string {
 /** True for a link to this program, and for a shim: a script that names it, as those of pnpm and yarn do. */
 function startsThisProgram(path: string): boolean {
   if (isThisProgram(path)) return true;
-  let script = '';
-  try {
-    if (statSync(path).size <= SHIM_BYTES_MAX) script = readFileSync(path, 'utf8');
-  } catch {
-    // A folder, or a program that may only be executed.
-  }
+  // It may be a folder, or a program that may only be executed.
+  const script = orElse(() => (statSync(path).size <= SHIM_BYTES_MAX ? readFileSync(path, 'utf8') : ''), '');
   // A path may be in quotes or not, and may begin with an expression for the shim's own folder.
   return [...script.split(/["']/), ...script.split(/\s/)]
     .filter((word) => word.endsWith('labs.js'))

@@ -18,12 +18,8 @@ export function parseJson(text: string): unknown {
 /** The line of the value at a path; undefined if there is no such value, or the text has only one line. */
 export function lineAt(text: string, path: readonly PropertyKey[]): number | undefined {
   const tree = parseTree(text);
-  const node =
-    tree &&
-    findNodeAtLocation(
-      tree,
-      path.map((key) => (typeof key === 'number' ? key : String(key))),
-    );
+  const keys = path.map((key) => (typeof key === 'number' ? key : String(key)));
+  const node = tree && findNodeAtLocation(tree, keys);
   return node === undefined || !text.trim().includes('\n') ? undefined : text.slice(0, node.offset).split('\n').length;
 }
 

@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import { orElse } from '../base/or-else.ts';
 import { COURSE_IDS } from '../labs/courses/registry.ts';
 import { MACHINES } from '../testkit/lab-test/original.ts';
 import { SUITES } from '../testkit/lab-test/policy.ts';
@@ -6,6 +7,13 @@ import { SUITES } from '../testkit/lab-test/policy.ts';
 /** Gradescope's words for the time at which students see a test's result. */
 export const VISIBILITIES = ['visible', 'after_due_date', 'after_published', 'hidden'] as const;
 
+function whole(least: number, most: number): z.ZodInt {
+  return z.int().min(least).max(most);
+}
+
+const nonEmpty = z.string().min(1);
+const partNames = z.array(z.string()).min(1);
+const seed = whole(0, 4_294_967_295);
 const points = z.number().min(0).max(1000);
 
 const part = z.strictObject({
@@ -21,23 +29,15 @@ const part = z.strictObject({
 });
 
 const limit = {
-  memoryMb: z
-    .int()
-    .min(64)
-    .max(16_384)
-    .describe('Heap limit of a worker process, in MB. The processes of a Go test may use twice as much.'),
-  stepCpuMs: z
-    .int()
-    .min(500)
-    .max(600_000)
-    .describe('CPU time that one event may take, in ms. Five times as much real time is allowed.'),
-  cpuS: z
-    .int()
-    .min(1)
-    .max(86_400)
-    .describe(
-      'CPU time that one run may use, in seconds. In the sandbox, the servers and the simulator each get this much.',
-    ),
+  memoryMb: whole(64, 16_384).describe(
+    'Heap limit of a worker process, in MB. The processes of a Go test may use twice as much.',
+  ),
+  stepCpuMs: whole(500, 600_000).describe(
+    'CPU time that one event may take, in ms. Five times as much real time is allowed.',
+  ),
+  cpuS: whole(1, 86_400).describe(
+    'CPU time that one run may use, in seconds. In the sandbox, the servers and the simulator each get this much.',
+  ),
 };
 
 const limits = z.strictObject({
@@ -56,12 +56,7 @@ export const ruleSchema = z.discriminatedUnion('kind', [
 ]);
 
 function isTimeZone(timeZone: string): boolean {
-  try {
-    new Intl.DateTimeFormat('en', { timeZone });
-    return true;
-  } catch {
-    return false;
-  }
+  return orElse(() => Boolean(new Intl.DateTimeFormat('en', { timeZone })), false);
 }
 
 /** A time with its offset, also as people type it: `2026-10-01 23:59 -0400`. */
@@ -108,12 +103,7 @@ const latePolicy = z.strictObject({
     .max(10_080)
     .default(0)
     .describe('Minutes after the deadline that still count as on time.'),
-  lateDays: z
-    .int()
-    .min(0)
-    .max(365)
-    .default(0)
-    .describe('Days that a student may be late without a penalty, across all labs.'),
+  lateDays: whole(0, 365).default(0).describe('Days that a student may be late without a penalty, across all labs.'),
   penaltyPerDay: z
     .number()
     .min(0)
@@ -122,10 +112,7 @@ const latePolicy = z.strictObject({
     .describe(
       'Fraction of the points lost per day once the free late days are used up. Part of a day counts as a day.',
     ),
-  maxDays: z
-    .int()
-    .min(0)
-    .max(365)
+  maxDays: whole(0, 365)
     .optional()
     .describe('Number of days after which a late submission gets no points. Default: no limit.'),
 });
@@ -139,16 +126,14 @@ const suite = z
     'Which tests run and count: `course` for the course’s tests without our stricter checks, `extra` for our stricter tests, or `all` (the default).',
   );
 
-const handout = z
-  .string()
-  .min(1)
+const handout = nonEmpty
   .optional()
   .describe(
     'Folder of a Go handout, relative to this file. The course’s tests are then graded instead of our versions.',
   );
 
 const studentFiles = z
-  .array(z.string().min(1))
+  .array(nonEmpty)
   .min(1)
   .optional()
   .describe(
@@ -156,8 +141,8 @@ const studentFiles = z
   );
 
 const assignment = z.strictObject({
-  title: z.string().min(1).optional().describe('Name in the gradebook. Default: the id.'),
-  parts: z.array(z.string()).min(1).describe('Parts or labs to grade in this assignment.'),
+  title: nonEmpty.optional().describe('Name in the gradebook. Default: the id.'),
+  parts: partNames.describe('Parts or labs to grade in this assignment.'),
   deadline: deadline.describe('Deadline, such as 2026-10-01T23:59:00-04:00.'),
   suite: suite.describe('Replaces `suite` for this assignment.'),
   studentFiles: studentFiles.describe('Replaces `studentFiles` for this assignment.'),
@@ -175,27 +160,21 @@ const assignment = z.strictObject({
 const assignmentId = z.string().regex(/^(?!(?:report|history|lock)$)[a-z\d][a-z\d_-]{0,63}$/);
 
 const grade = z.strictObject({
-  parts: z.array(z.string()).min(1).optional().describe('Parts to grade. Default: all parts that have points.'),
+  parts: partNames.optional().describe('Parts to grade. Default: all parts that have points.'),
   seeds: z
-    .array(z.int().min(0).max(4_294_967_295))
+    .array(seed)
     .min(1)
     .max(1_000)
     .optional()
     .describe('Grading seeds that students may know. Default: the seeds chosen by `seed` and `seeds`.'),
-  heldOutSeeds: z
-    .int()
-    .min(0)
-    .max(1_000)
+  heldOutSeeds: whole(0, 1_000)
     .default(0)
     .describe(
       'Number of held-out seeds per test. They are derived from the course’s secret, so students cannot know them.',
     ),
   rule: ruleSchema.default({ kind: 'all' }).describe('How a test’s runs are turned into points.'),
   limits: z.strictObject(limit).partial().default({}).describe('Values that replace `limits` during grading.'),
-  partCpuS: z
-    .int()
-    .min(1)
-    .max(86_400)
+  partCpuS: whole(1, 86_400)
     .optional()
     .describe(
       'CPU time that a submission may use per part, in seconds. Each run gets an equal share, but at least 60 s and at most `limits.cpuS`. Not used with `handout`. Default: no limit.',
@@ -211,7 +190,7 @@ export const configSchema = z.strictObject({
     .describe('Version of this format.'),
   course: z.enum(COURSE_IDS).optional().describe('Year of the labs. Default: detected from the Go handout.'),
   labs: z
-    .array(z.string().min(1))
+    .array(nonEmpty)
     .min(1)
     .optional()
     .describe(
@@ -219,18 +198,14 @@ export const configSchema = z.strictObject({
     ),
   title: z.string().optional().describe('Title of reports. Default: the course’s name, or `The handout’s tests`.'),
   submission: z.string().default('.').describe('The folder with the code to grade, relative to this file.'),
-  packages: z
-    .string()
-    .min(1)
+  packages: nonEmpty
     .optional()
     .describe(
       'Folder with the `package.json` and `package-lock.json` of the npm packages that grading offers, relative to this file.',
     ),
   handout,
   studentFiles,
-  solution: z
-    .string()
-    .min(1)
+  solution: nonEmpty
     .optional()
     .describe(
       'The staff’s solution, relative to this file. It has to pass before a class is graded or an autograder is exported.',
@@ -238,14 +213,14 @@ export const configSchema = z.strictObject({
   scenarios: z
     .array(
       z.strictObject({
-        file: z.string().min(1).describe('A `*.scenario.ts` file, relative to this file.'),
+        file: nonEmpty.describe('A `*.scenario.ts` file, relative to this file.'),
         points: points.describe('Points for each scenario in the file, on top of its part’s points.'),
       }),
     )
     .optional()
     .describe('The staff’s scenarios, each as `{ "file": "late.scenario.ts", "points": 2 }`. Not used with `handout`.'),
   hidden: z
-    .array(z.string().min(1))
+    .array(nonEmpty)
     .optional()
     .describe(
       'Tests or test files of the `handout`, `scenarios` or `labs` to hide. Students see only each test’s name and whether it passed. `*` matches any text.',
@@ -260,10 +235,7 @@ export const configSchema = z.strictObject({
     .boolean()
     .optional()
     .describe('Set to false to skip the course’s tests in `labs test`, `labs ci` and `labs ui`.'),
-  timeoutS: z
-    .int()
-    .min(1)
-    .max(86_400)
+  timeoutS: whole(1, 86_400)
     .optional()
     .describe('Time limit for each of the course’s tests, in seconds of virtual time. Default: 600.'),
   machine: z
@@ -273,18 +245,15 @@ export const configSchema = z.strictObject({
       'Where the course’s tests run. `--machine` and `LABS_MACHINE` take precedence. Default: `native` where it exists.',
     ),
   realClock: z
-    .union([z.boolean(), z.array(z.string().min(1))])
+    .union([z.boolean(), z.array(nonEmpty)])
     .optional()
     .describe('The course’s tests to run as plain Go: folders of packages, names as in `hidden`, or true for all.'),
   entries: z
     .record(z.string(), z.string())
     .default({})
     .describe('Path to each lab’s code in the submission. Needed only if the code is not named after the lab.'),
-  seed: z.int().min(0).max(4_294_967_295).default(1).describe('Seed of the first run of every test.'),
-  seeds: z
-    .int()
-    .min(1)
-    .max(100_000)
+  seed: seed.default(1).describe('Seed of the first run of every test.'),
+  seeds: whole(1, 100_000)
     .optional()
     .describe('Number of seeds per test. The default depends on the part and the language.'),
   suite,
@@ -313,9 +282,7 @@ export const configSchema = z.strictObject({
     ),
   ci: z
     .strictObject({
-      parts: z
-        .array(z.string())
-        .min(1)
+      parts: partNames
         .optional()
         .describe('Parts or labs that must pass. Default: those of `assignments`, or else all.'),
     })

@@ -1,6 +1,7 @@
 import { LabsError } from '../base/errors.ts';
 import { listIds } from '../base/first-names.ts';
-import type { LoadedConfig } from '../config/load-config.ts';
+import { assignmentsOf } from '../config/assignments.ts';
+import { type LoadedConfig, usualParts } from '../config/load-config.ts';
 import { namesOneTest, testsCalled } from '../config/names.ts';
 import { isSearch, type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
 import type { PlannedRun } from '../verdict/planned-run.ts';
@@ -50,4 +51,11 @@ export class Gate {
     // A part without any points is one that has to pass as a whole.
     return this.#named.has(id) || (!optional.includes(id) && (tests[id] !== 0 || points === 0));
   }
+}
+
+/** The parts on the command line, or, if there are none, the parts that the config requires. */
+export function requiredParts(parts: readonly string[], config: LoadedConfig): readonly string[] {
+  if (parts.length > 0) return parts;
+  const assigned = assignmentsOf(config).flatMap((assignment) => assignment.parts);
+  return config.ci.parts ?? (assigned.length > 0 ? assigned : usualParts(config));
 }

@@ -4,8 +4,7 @@ import { shellWord } from '../base/shell-word.ts';
 import { shownPath } from '../base/shown-path.ts';
 import { testedFolders } from '../submission/go/go-test/go-package.ts';
 import { unknownLayout, unknownPackages } from '../submission/go/unknown-packages.ts';
-import type { Workspace } from './workspace.ts';
-import { labTreeOf } from './workspace.ts';
+import { labTreeOf, type Workspace } from './workspace.ts';
 
 /** Notes about the packages with tests in MIT's handout that belong to no lab, and run only when they are asked for. */
 export function unknownPackageNotes({ config, submission }: Workspace): string[] {

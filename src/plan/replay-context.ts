@@ -1,5 +1,4 @@
-import type { ReplayContext } from '../execution/replay-line.ts';
-import { overridesForAnyConfig, replayOptions } from '../execution/replay-line.ts';
+import { overridesForAnyConfig, type ReplayContext, replayOptions } from '../execution/replay-line.ts';
 import { policyOf } from '../testkit/lab-test/policy.ts';
 import type { CodeOptions } from './options.ts';
 import type { Workspace } from './workspace.ts';

@@ -1,15 +1,11 @@
-import { groupBy } from '../base/group-by.ts';
 import { namesOneTest, testsCalled } from '../config/names.ts';
 import { withCompanions } from '../execution/go-test/companions.ts';
 import { withHoldRuns } from '../execution/holds/hold-runs.ts';
-import type { PlanRequest } from '../execution/plan.ts';
-import { withSeeds } from '../execution/plan.ts';
+import { type PlanRequest, withSeeds } from '../execution/plan.ts';
 import { searchRun, withSearchRuns } from '../execution/search/search-runs.ts';
 import { seekingRaces } from '../execution/seeking-races.ts';
-import type { Course } from '../labs/courses/course.ts';
-import { testsOf } from '../labs/courses/course.ts';
-import type { LabTest } from '../testkit/lab-test/lab-test.ts';
-import { isSearch, partOf } from '../testkit/lab-test/lab-test.ts';
+import { type Course, testsOf } from '../labs/courses/course.ts';
+import { isSearch, type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
 import { isVaried, type PlannedRun } from '../verdict/planned-run.ts';
 import type { Plan } from './plan.ts';
 import { showsOneRun } from './settings.ts';
@@ -81,7 +77,7 @@ export function runsOfStandIns(chosen: readonly PlannedRun[], setting: Setting):
 /** A name of a port also means its original. An original without a port is meant by all ports of its lab and part. */
 function originalsFor(chosen: ReadonlySet<LabTest>, course: Course, buildsPlugins: boolean): LabTest[] {
   const isChosen = (test: LabTest) => chosen.has(test);
-  return [...groupBy([...chosen].filter(isPort), ({ id }) => partOf(id)).keys()].flatMap((part) => {
+  return [...new Set([...chosen].filter(isPort).map(({ id }) => partOf(id)))].flatMap((part) => {
     const ofPart = testsOf(course, part).filter(isPort);
     return (course.unlisted ?? []).filter((test) => {
       const { id, original, entry, lab, ports = [] } = test;

@@ -1,16 +1,12 @@
 import { availableParallelism } from 'node:os';
 import type { LogView } from '../report/log/log-view.ts';
-import type { CacheOptions } from './allows-cache.ts';
-import { allowsCache, allowsReuse } from './allows-cache.ts';
+import { allowsCache, allowsReuse, type CacheOptions } from './allows-cache.ts';
 import { logViewOf } from './log-view-of.ts';
 import type { CodeOptions, PlanCommand, TestOptions } from './options.ts';
 import { parseJobs } from './parse-count.ts';
-import type { PlannedReports, Style } from './plan-reports.ts';
-import { planReports, styleOf } from './plan-reports.ts';
-import type { CommandRules } from './schedule-rules.ts';
-import { rulesFor } from './schedule-rules.ts';
-import type { Seeds } from './seeds.ts';
-import { seedsFor } from './seeds.ts';
+import { type PlannedReports, planReports, type Style, styleOf } from './plan-reports.ts';
+import { type CommandRules, rulesFor } from './schedule-rules.ts';
+import { type Seeds, seedsFor } from './seeds.ts';
 import type { Workspace } from './workspace.ts';
 
 /** What the options and the config of a command mean together. */

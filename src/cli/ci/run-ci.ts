@@ -43,6 +43,7 @@ export interface CiOptions extends Omit<TestOptions, 'inspect' | 'watch' | 'chec
   base?: string;
 }
 
+const STANDARD_REPORTS = { junit: 'junit.xml', markdown: 'summary.md', json: 'report.json' } as const;
 const WITHHELD_NOTE = 'The verdicts of hidden tests are withheld here, but these tests can still fail the job.';
 
 /**
@@ -59,7 +60,7 @@ export async function runCi(parts: readonly string[], typed: CiOptions): Promise
   if (given !== undefined) refuseSubmitted(given.config);
   const found = given && (await (await import('./find-code.ts')).findCode(given));
   const copy = found?.copy;
-  const standard = standardReports(options);
+  const standard = Object.entries(STANDARD_REPORTS).map(([format, name]) => `${format}=${join(options.reports, name)}`);
   const report = [...standard, ...(options.report ?? [])];
   const stopAfterS = secondsIn('--stop-after', options.stopAfter);
   const refereeS = secondsIn('--referee-budget', options.refereeBudget);
@@ -173,14 +174,6 @@ function folderBelow(folder: string): string | undefined {
 
 function visibilityOf({ course, hiddenVisibility = 'visible' }: LoadedConfig): Map<string, string> {
   return new Map(course.tests.filter(isHidden).map(({ id }) => [id, hiddenVisibility]));
-}
-
-function standardReports({ reports }: CiOptions): string[] {
-  return [
-    `junit=${join(reports, 'junit.xml')}`,
-    `markdown=${join(reports, 'summary.md')}`,
-    `json=${join(reports, 'report.json')}`,
-  ];
 }
 
 /** A sentence about the begun parts in which a regression would pass; none if each has a required test. */

@@ -22,8 +22,8 @@ export interface CompareReportOptions {
   isUsualLoad?: boolean;
   /** Shortens the text of a run without faults, so that the user's services and the baselines fit one screen. */
   isBrief?: boolean;
-  isText: boolean;
-  htmlPath?: string | undefined;
+  reporter: string;
+  html?: string | undefined;
 }
 
 /**
@@ -32,13 +32,15 @@ export interface CompareReportOptions {
  */
 export class CompareReport {
   readonly #options: CompareReportOptions;
+  readonly #isText: boolean;
   readonly #results: ComparedSystem[] = [];
   readonly #swept: SweptSystem[] = [];
 
   constructor(options: CompareReportOptions) {
     this.#options = options;
-    if (options.htmlPath !== undefined) checkOutput(options.htmlPath);
-    if (!options.isText) return;
+    this.#isText = options.reporter === 'text';
+    if (options.html !== undefined) checkOutput(options.html);
+    if (!this.#isText) return;
     if (options.subject !== undefined) console.log(`${options.subject}\n`);
     const conditions = this.#conditions().filter(([name]) => !(options.isBrief && name === 'faults'));
     console.log(tableHeading(conditions, this.#kind()));
@@ -47,13 +49,13 @@ export class CompareReport {
   add(result: ComparedSystem): void {
     const above = this.#results.at(-1);
     this.#results.push(result);
-    const { plan, isText, isBrief = false } = this.#options;
-    if (isText) console.log(tableRow(result, { plan, isBrief, above }));
+    const { plan, isBrief = false } = this.#options;
+    if (this.#isText) console.log(tableRow(result, { plan, isBrief, above }));
   }
 
   addSwept(system: SweptSystem): void {
     this.#swept.push(system);
-    if (this.#options.isText) console.log(sweptRows(system, this.#options.sweep));
+    if (this.#isText) console.log(sweptRows(system, this.#options.sweep));
   }
 
   get isEmpty(): boolean {
@@ -62,12 +64,12 @@ export class CompareReport {
 
   /** @returns the exit code. */
   end(): number {
-    const { isText, htmlPath } = this.#options;
+    const { html } = this.#options;
     const rows = [...this.#results, ...this.#swept];
     const hasOwn = rows.some(({ isOwn }) => isOwn);
-    if (isText) console.log(tableLegend(this.#kind(), hasOwn));
+    if (this.#isText) console.log(tableLegend(this.#kind(), hasOwn));
     else process.stdout.write(`${JSON.stringify(this.#document(), null, 2)}\n`);
-    if (htmlPath !== undefined) writeOutput(htmlPath, this.#page());
+    if (html !== undefined) writeOutput(html, this.#page());
     const verdicts = rows.map(({ verdict }) => verdict);
     if (verdicts.includes('illegal')) return EXIT.failed;
     return verdicts.includes('unknown') ? EXIT.inconclusive : EXIT.passed;

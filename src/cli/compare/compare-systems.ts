@@ -1,7 +1,9 @@
+import { Worker } from 'node:worker_threads';
 import { known } from '../../base/assert.ts';
 import { optimiseRealms } from '../../base/engine-options.ts';
 import { LabsError } from '../../base/errors.ts';
 import { EXIT } from '../../base/exit-code.ts';
+import { packagePath } from '../../base/package-path.ts';
 import { availabilityOf, relativeTo } from '../../compare/availability.ts';
 import { bundleSystem } from '../../compare/bundle-system.ts';
 import { WrongReply } from '../../compare/clerk-system.ts';
@@ -21,7 +23,7 @@ import { findSubmission } from '../../submission/find-submission.ts';
 import { readBundle } from '../../submission/read-bundle.ts';
 import type { SourcePatch } from '../../submission/source-patch.ts';
 import { turnBusy } from '../spinner.ts';
-import { type LoopWatch, watchForLoops } from './watch-for-loops.ts';
+import type { LoopWatch } from './watchdog-main.ts';
 
 /** CPU time for one event of a reference system. */
 const STEP_CPU_MS = 10_000;
@@ -62,7 +64,7 @@ export async function runOnSeeds(
           if (events++ % EVENTS_PER_TURN === 0) turnBusy(`running the systems: ${facts}`);
         });
       try {
-        return await (exitsOnLoop ? watchForLoops(loopWatchOf(system, seed, submission.config), start) : start());
+        return await (exitsOnLoop ? watchForLoops(system, seed, submission.config, start) : start());
       } catch (error) {
         return explain(error, system, seed);
       } finally {
@@ -97,27 +99,30 @@ async function rowOf(system: System, plan: RunPlan, play: Play): Promise<Compare
 }
 
 function explain(error: unknown, system: System, seed: number): never {
-  const options = { hint: hintFor(system), exitCode: EXIT.failed };
-  if (error instanceof BudgetExceeded) {
-    throw new LabsError('stuck', `${system.id} was stopped at seed ${seed}: ${error.message}`, options);
-  }
-  if (error instanceof WrongReply)
-    throw new LabsError('wrong-reply', `${system.id} at seed ${seed}: ${error.message}`, options);
-  if (!(error instanceof NodeError)) throw error;
-  throw new LabsError(
-    'crashed',
-    `${system.id}: ${error.node.spec.name} crashed at seed ${seed}: ${error.message}`,
-    options,
-  );
+  const ended = (code: string, subject: string, { message }: Error) =>
+    new LabsError(code, `${subject} at seed ${seed}: ${message}`, { hint: hintFor(system), exitCode: EXIT.failed });
+  if (error instanceof BudgetExceeded) throw ended('stuck', `${system.id} was stopped`, error);
+  if (error instanceof WrongReply) throw ended('wrong-reply', system.id, error);
+  throw error instanceof NodeError ? ended('crashed', `${system.id}: ${error.node.spec.name} crashed`, error) : error;
 }
 
-function loopWatchOf(system: System, seed: number, { limits }: LoadedConfig): Omit<LoopWatch, 'progress'> {
+/**
+ * Ends the command when an event of `run` never returns. Comparisons run in the command's own thread, so only another
+ * thread can notice that.
+ */
+async function watchForLoops<T>(
+  system: System,
+  seed: number,
+  { limits }: LoadedConfig,
+  run: (onProgress: () => void) => Promise<T>,
+): Promise<T> {
   const stepCpuMs = 'module' in system.programs ? STEP_CPU_MS : STEP_CPU_FACTOR * limits.stepCpuMs;
   const reason = `one step has taken ${stepCpuMs / 1_000} s of CPU time, as in an endless loop`;
-  return {
-    stepCpuMs,
-    message: `error: ${system.id} was stopped at seed ${seed}: ${reason}\nhint:  ${hintFor(system)}\n`,
-  };
+  const message = `error: ${system.id} was stopped at seed ${seed}: ${reason}\nhint:  ${hintFor(system)}\n`;
+  const progress = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
+  const script = packagePath('dist', 'program', 'cli', 'compare', 'watchdog-main.cjs');
+  const thread = new Worker(script, { workerData: { progress, stepCpuMs, message } satisfies LoopWatch, execArgv: [] });
+  return run(() => void Atomics.add(progress, 0, 1)).finally(() => thread.terminate());
 }
 
 function hintFor({ programs }: System): string {

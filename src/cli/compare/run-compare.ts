@@ -101,7 +101,7 @@ async function compare(
   { reporter, html, rate, isOverview }: CompareOptions & { isOverview: boolean },
 ): Promise<number> {
   const report = new CompareReport({
-    ...{ plan, seeds: running.seeds, isText: reporter === 'text', htmlPath: html },
+    ...{ plan, seeds: running.seeds, reporter, html },
     isUsualLoad: rate === undefined,
     isBrief: isOverview && rate === undefined && plan.faults.inject === undefined,
   });
@@ -142,13 +142,7 @@ async function sweep(
     });
   }
   if (fixed.length > 0) printNotes('note', [lack]);
-  const report = new CompareReport({
-    plan,
-    seeds: running.seeds,
-    sweep: id,
-    isText: reporter === 'text',
-    htmlPath: html,
-  });
+  const report = new CompareReport({ plan, seeds: running.seeds, sweep: id, reporter, html });
   for (const system of systems.filter((each) => canSweep(each, id))) {
     const swept = await sweepSystem(system, id, plan, (at) => runOnSeeds(system, at, running)).catch(leaveOut);
     if (swept) report.addSwept(swept);
@@ -165,13 +159,8 @@ async function showPlantedBug(
 ): Promise<number> {
   const bug = await findSystemBug(id, names);
   const { seed, result } = await runPlantedBug(bug, submission);
-  const report = new CompareReport({
-    plan: { ...planOfBug(bug), seed },
-    seeds: 1,
-    subject: `${bug.id} ${bug.name}: ${bug.bug}`,
-    isText: reporter === 'text',
-    htmlPath: html,
-  });
+  const subject = `${bug.id} ${bug.name}: ${bug.bug}`;
+  const report = new CompareReport({ plan: { ...planOfBug(bug), seed }, seeds: 1, subject, reporter, html });
   report.add(result);
   return report.end();
 }

@@ -3,7 +3,16 @@ import { writeSync } from 'node:fs';
 import { Session } from 'node:inspector';
 import { workerData } from 'node:worker_threads';
 import { EXIT } from '../../base/exit-code.ts';
-import type { LoopWatch } from './watch-for-loops.ts';
+
+/** The task of the watchdog's thread. */
+export interface LoopWatch {
+  /** One number, which changes with every event. */
+  progress: Int32Array;
+  /** CPU time that one event may take. */
+  stepCpuMs: number;
+  /** The last words of the command. */
+  message: string;
+}
 
 const CHECK_MS = 200;
 const STDERR_FD = 2;

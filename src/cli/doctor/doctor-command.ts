@@ -1,5 +1,4 @@
 import { Command } from 'commander';
-import { writeText } from '../lay-out-console.ts';
 import type { DoctorOptions } from './run-doctor.ts';
 
 /** `labs doctor` */
@@ -10,8 +9,6 @@ export function doctorCommand(): Command {
     .option('--go', 'build and run a program in Go, even if there is no Go code in this folder')
     .action(async (options: DoctorOptions) => {
       const { runDoctor } = await import('./run-doctor.ts');
-      const { text, exitCode } = await runDoctor(options);
-      writeText(text);
-      process.exitCode = exitCode;
+      process.exitCode = await runDoctor(options);
     });
 }

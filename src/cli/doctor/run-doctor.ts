@@ -21,6 +21,7 @@ import { howToGetGo, isTested } from '../../submission/go/go-versions.ts';
 import { findLabTree } from '../../submission/go/lab-tree.ts';
 import { probeToolchain } from '../../submission/go/probe.ts';
 import { findToolchain } from '../../submission/go/toolchain.ts';
+import { writeText } from '../lay-out-console.ts';
 import { oldNodeWarning } from '../node-support.ts';
 import { windowColumns } from '../window-columns.ts';
 
@@ -39,7 +40,7 @@ export interface DoctorOptions {
 }
 
 /** `labs doctor` lists the features that this computer has and lacks. The exit code is 2 when tests cannot run here. */
-export async function runDoctor({ json, go }: DoctorOptions): Promise<{ text: string; exitCode: number }> {
+export async function runDoctor({ json, go }: DoctorOptions): Promise<number> {
   const needsGo = go === true || hasGoCodeNearby();
   // Scripts find the same checks in every folder.
   const untried = (name: string) => (json ? [untriedGo(name)] : []);
@@ -58,15 +59,12 @@ export async function runDoctor({ json, go }: DoctorOptions): Promise<{ text: st
     computer(),
     ...(needsGo ? [checkGoMachine()] : untried('go tests')),
   ];
-  const exitCode = checks.some(({ state }) => state === 'bad') ? EXIT.usage : EXIT.passed;
-  if (json) return { text: `${JSON.stringify({ version: 1, checks }, null, 2)}\n`, exitCode };
   const paint = { good: chalk.green('good'), poor: chalk.yellow('poor'), bad: chalk.red('bad ') };
   const line = ({ name, state, detail }: Check) =>
     `${wrapText(`${paint[state]}  ${name.padEnd(18)} `, detail, windowColumns(), 25)}\n`;
-  return {
-    text: checks.map(line).join(''),
-    exitCode,
-  };
+  if (json) process.stdout.write(`${JSON.stringify({ version: 1, checks }, null, 2)}\n`);
+  else writeText(checks.map(line).join(''));
+  return checks.some(({ state }) => state === 'bad') ? EXIT.usage : EXIT.passed;
 }
 
 function nodeVersion(): Check {
@@ -80,14 +78,10 @@ async function microtaskDrain(): Promise<Check> {
   const works = await new Promise<boolean>((resolve) => {
     setImmediate(() => resolve(synchronousDrain() !== undefined));
   });
-  return works
-    ? { name: 'speed', state: 'good', detail: 'this version of Node runs the simulation at full speed' }
-    : {
-        name: 'speed',
-        state: 'poor',
-        detail:
-          'this version of Node cannot drain microtasks synchronously: tests give the same results, but take several times as long',
-      };
+  if (works) return { name: 'speed', state: 'good', detail: 'this version of Node runs the simulation at full speed' };
+  const detail =
+    'this version of Node cannot drain microtasks synchronously: tests give the same results, but take several times as long';
+  return { name: 'speed', state: 'poor', detail };
 }
 
 async function bundler(): Promise<Check> {
@@ -185,18 +179,13 @@ async function checkGo(): Promise<Check> {
 function checkGoMachine(): Check {
   const name = 'go tests';
   const reason = whyNoNativeMachine();
-  try {
-    if (chooseMachine(wantedMachine(undefined, openConfig())) === 'native') {
-      const warnings = limitsThatDiffer().map((warning) => `; in grading, ${warning}`);
-      return {
-        name,
-        state: warnings.length === 0 ? 'good' : 'poor',
-        detail: `run on the native machine${warnings.join('')}`,
-      };
-    }
-  } catch (error) {
-    if (!(error instanceof LabsError)) throw error;
-    return { name, state: 'poor', detail: error.message.replace(/:?\n.*/s, '') };
+  const machine = orError(() => chooseMachine(wantedMachine(undefined, openConfig())));
+  if (machine instanceof LabsError) return { name, state: 'poor', detail: machine.message.replace(/:?\n.*/s, '') };
+  if (machine === 'native') {
+    const warnings = limitsThatDiffer()
+      .map((warning) => `; in grading, ${warning}`)
+      .join('');
+    return { name, state: warnings === '' ? 'good' : 'poor', detail: `run on the native machine${warnings}` };
   }
   return reason === undefined
     ? { name, state: 'good', detail: 'run on the WebAssembly machine, because of LABS_MACHINE or the config' }

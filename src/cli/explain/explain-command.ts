@@ -1,17 +1,14 @@
 import { Command } from 'commander';
 import { noteIdleOptions } from '../idle-options.ts';
 import { addLogOptions } from '../log/log-options.ts';
-import { addCodeOptions, addReuseOptions, idleSuite } from '../run-tests/test-command.ts';
+import { addCodeOptions, addReuseOptions, idleSuite, TOKEN_HELP } from '../run-tests/test-command.ts';
 import { type ExplainOptions, hasQuestion } from './explain-options.ts';
 
 /** `labs explain TOKEN|FILE`, and `labs explain PART --coverage` */
 export function explainCommand(): Command {
   const command = new Command('explain')
     .description('show the events, lines and variables behind a failure')
-    .argument(
-      '[token]',
-      'the number of an error or warning in the last report (default: 1), a test name, a replay token, or a file from `labs shrink`; with --coverage, a part',
-    )
+    .argument('[token]', `${TOKEN_HELP}; with --coverage, a part`)
     .option('--all', 'show everything instead of one screen')
     .option('--html <file>', 'also write the whole run as a web page')
     .option('--lines <n>', 'like --all, but show up to n guesses at the faulty line (n is at most 30)')

@@ -83,24 +83,20 @@ export async function runCoverage(part: string, options: ExplainOptions): Promis
     });
   }
   const sum = (count: (file: FileCoverage) => number) => showNumber(files.reduce((all, file) => all + count(file), 0));
-  const summary = `${plannedRuns.length === 1 ? '1 test reaches' : `${plannedRuns.length} tests reach`} ${sum(countReached)} of ${sum((file) => file.reached.size)} lines`;
+  const title = `${part}: ${plannedRuns.length === 1 ? '1 test reaches' : `${plannedRuns.length} tests reach`} ${sum(countReached)} of ${sum((file) => file.reached.size)} lines`;
   const caveat = [
     failed > 0 && `${failed} of the tests failed, and may have ended before they got further.`,
     plannedRuns.some(({ test }) => test.shortRuns) && 'Short runs that pass are not counted, and may reach more lines.',
   ]
     .filter(Boolean)
     .join(' ');
-  console.log(
-    [...files.flatMap(formatFile), chalk.bold(`${part}: ${summary}`), ...(caveat ? [hanging('', caveat)] : [])].join(
-      '\n',
-    ),
-  );
+  console.log([...files.flatMap(formatFile), chalk.bold(title), ...(caveat ? [hanging('', caveat)] : [])].join('\n'));
   const pathOf = (file: string) => sources.pathOf(file);
   if (lcov !== undefined) writeOutput(lcov, asLcov(files, pathOf));
   if (coverprofile !== undefined) writeOutput(coverprofile, asCoverProfile(files, pathOf));
   if (html !== undefined) {
     const { renderCoveragePage } = await import('../../pages/render-coverage-page.ts');
-    writeOutput(html, renderCoveragePage({ title: `${part}: ${summary}`, caveat, files }));
+    writeOutput(html, renderCoveragePage({ title, caveat, files }));
   }
   for (const path of [lcov, coverprofile, html]) if (path !== undefined) console.log(`wrote ${path}`);
   return EXIT.passed;

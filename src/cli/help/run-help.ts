@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { LabsError } from '../../base/errors.ts';
+import { LabsError, orError } from '../../base/errors.ts';
 import { printNotes } from '../../base/print-notes.ts';
 import { didYouMean } from '../../base/suggest.ts';
 import { partsCalled } from '../../config/names.ts';
@@ -53,13 +53,9 @@ function commandCalled(command: Command, [word, ...rest]: readonly string[]): Co
 
 /** The course that `labs test` would take. Whoever has a broken config needs the manual all the more. */
 function labsHere(): Labs {
-  try {
-    const { config } = openWorkspace({ originals: false, scenarios: false });
-    if (/^\d+$/.test(config.course.id) || config.scenarioFiles) return config;
-  } catch (error) {
-    if (!(error instanceof LabsError)) throw error;
-  }
-  return { course: findCourse(UNNAMED_COURSE) };
+  const config = orError(() => openWorkspace({ originals: false, scenarios: false }).config);
+  const isOfLabs = !(config instanceof LabsError) && (/^\d+$/.test(config.course.id) || config.scenarioFiles);
+  return isOfLabs ? config : { course: findCourse(UNNAMED_COURSE) };
 }
 
 /** The labs that a name such as `2B`, `raft/log` or `lab 3` belongs to. */

@@ -11,9 +11,8 @@ import { examplesText } from '../help/add-examples.ts';
 import { instructionsOf } from '../help/instructions.ts';
 import { labsCommand } from '../labs-command.ts';
 import { placeWorkspace, requireRoom } from './place-workspace.ts';
-import { addSdk, addTool, copyTemplate } from './workspace-files.ts';
+import { addSdk, addTool, copyTemplate, writeTestFile } from './workspace-files.ts';
 import { GO_LAYOUTS } from './write-go-workspace.ts';
-import { writeTestFile } from './write-test-file.ts';
 
 const EXAMPLE = 'example.scenario.ts';
 

@@ -1,6 +1,7 @@
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { packagePath } from '../../base/package-path.ts';
+import type { Course } from '../../labs/courses/course.ts';
 import { LABS } from '../../labs/registry.ts';
 import { packTool } from '../pack-tool.ts';
 
@@ -53,4 +54,22 @@ export function addLabTypes(folder: string): void {
   addSdk(folder);
   const settings = readFileSync(packagePath('templates', 'workspace', 'tsconfig.json'), 'utf8');
   writeFileSync(join(folder, 'tsconfig.json'), settings.replace('"./types/labs/*"', '$&, "./*/lab.ts"'));
+}
+
+const TEST_FILE_START = `// The labs' tests and your scenarios, for Vitest. Run \`npm install\` once, and then \`npx vitest\`.
+import { openLabs } from 'labs-6824/vitest';
+import { describe, test, vi } from 'vitest';
+
+// labs has its own limits for code that hangs.
+vi.setConfig({ testTimeout: 0 });
+
+const { testsOf, run } = await openLabs(import.meta.url);
+`;
+
+/** Writes the file with which Vitest runs the labs. Each part has a line, because editors find suites without running the file. */
+export function writeTestFile(workspace: string, { parts }: Course): void {
+  const suites = parts.map(
+    ({ id, title }) => `describe('${id} ${title}', () => test.for(testsOf('${id}'))('%s', run));\n`,
+  );
+  writeFileSync(join(workspace, 'labs.test.ts'), `${TEST_FILE_START}\n${suites.join('')}`);
 }

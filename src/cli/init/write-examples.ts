@@ -35,11 +35,9 @@ export function writeExampleLab(folder: string): string {
 export function writeExampleClass(folder: string): string {
   makeEmptyFolder(folder);
   cpSync(packagePath('templates', 'course'), folder, { recursive: true });
-  return [
-    `Wrote an example to ${folder}: a handout with its own Go tests, a config and three submissions.`,
-    '',
-    `  cd ${shellWord(folder)}`,
-    `  ${labsCommand(folder)} grade submissions`,
-    '',
-  ].join('\n');
+  return `Wrote an example to ${folder}: a handout with its own Go tests, a config and three submissions.
+
+  cd ${shellWord(folder)}
+  ${labsCommand(folder)} grade submissions
+`;
 }

@@ -12,8 +12,7 @@ import { CONFIG_NAME } from '../../config/config-name.ts';
 import { openWorkspace } from '../../plan/workspace.ts';
 import { labsCommand } from '../labs-command.ts';
 import { placeWorkspace, requireRoom } from './place-workspace.ts';
-import { addLabTypes, addTool, copyTemplate } from './workspace-files.ts';
-import { writeTestFile } from './write-test-file.ts';
+import { addLabTypes, addTool, copyTemplate, writeTestFile } from './workspace-files.ts';
 
 const FOR_STAFF = /(^|\/)(solution\/|(bugs\.json|hidden\.ts)$)/i;
 

@@ -14,7 +14,6 @@ import { isRecorded, RECORDING_NOTE } from '../../lectures/recordings.ts';
 import { LECTURES } from '../../lectures/registry.ts';
 import { type ShortScene, sideBySide } from '../../lectures/scene/side-by-side.ts';
 import { checkOutput, writeOutput } from '../output-file.ts';
-import { listLectures, listQuestions, printQuestion, titleOf } from './list-lectures.ts';
 import { sceneLines } from './scene-lines.ts';
 
 export interface LectureOptions {
@@ -197,4 +196,28 @@ async function printRun(
   const expected = isRuleOff ? question.anomaly : question.answer;
   if (seen !== expected) console.log(chalk.red(`  expected: ${expected}`));
   return seen === expected;
+}
+
+/** Prints one line for each lecture. */
+function listLectures(lectures: readonly Lecture[]): void {
+  const width = Math.max(...lectures.map(({ subject }) => subject.length));
+  for (const { number, subject, title } of lectures)
+    console.log(`${chalk.bold(`${String(number).padStart(2)}  ${subject.padEnd(width)}`)}  ${title}`);
+}
+
+/** Prints questions without their answers. */
+function listQuestions(lectures: readonly Lecture[]): void {
+  for (const lecture of lectures) {
+    console.log(chalk.bold(`${titleOf(lecture)}\n`));
+    for (const question of lecture.questions) printQuestion(nameOf(lecture, question), question);
+    console.log('');
+  }
+}
+
+function printQuestion(name: string, { question, figure = [] }: Question): void {
+  console.log([`${chalk.bold(name)}\n  ${question}`, ...figure].join('\n    '));
+}
+
+function titleOf({ number, title }: Lecture): string {
+  return `Lecture ${number}: ${title}`;
 }

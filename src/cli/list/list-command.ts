@@ -1,7 +1,6 @@
 import { Command } from 'commander';
 import { addConfigOptions, addHandoutOptions, addSuiteOptions } from '../config-options.ts';
 import { allIdle, noteIdleOptions } from '../idle-options.ts';
-import { writeText } from '../lay-out-console.ts';
 import type { ListOptions } from './run-list.ts';
 
 /** `labs list [part]` */
@@ -16,7 +15,7 @@ export function listCommand(): Command {
   return addSuiteOptions(addHandoutOptions(addConfigOptions(command))).action(
     async (parts: string[], options: ListOptions) => {
       const { runList } = await import('./run-list.ts');
-      writeText(runList(parts, options));
+      runList(parts, options);
     },
   );
 }

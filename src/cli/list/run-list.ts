@@ -1,57 +1,44 @@
 import { printNotes } from '../../base/print-notes.ts';
 import { wrapText } from '../../base/wrap-text.ts';
-import type { PropertyKind } from '../../contract/contract.ts';
 import { searchesFor } from '../../execution/search/search-runs.ts';
-import type { Course } from '../../labs/courses/course.ts';
 import { makePlan } from '../../plan/make-plan.ts';
 import type { ConfigOptions } from '../../plan/options.ts';
-import { type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
+import type { PlannedTest } from '../../plan/plan.ts';
+import { isSearch, partOf } from '../../testkit/lab-test/lab-test.ts';
+import { writeText } from '../lay-out-console.ts';
 import { windowColumns } from '../window-columns.ts';
 
 export interface ListOptions extends ConfigOptions {
   json?: boolean;
 }
 
-interface ListedTest {
-  id: string;
-  part: string;
-  title: string;
-  points: number;
-  /** The id of the rule that the test is about, and its kind. */
-  rule: string;
-  kind: PropertyKind;
-  property: string;
-  checks: string;
-  faults: readonly string[];
-  extra: boolean;
-  /** The name in the course's Go suite. */
-  goName?: string;
-  /** Of a user's scenario: its file and line. */
-  scenario?: string;
-  isUngraded?: boolean;
-}
+type ListedTest = Pick<PlannedTest, 'test' | 'points'>;
 
 /** Lists the tests of parts, by default of all parts, as text or JSON. */
-export function runList(parts: readonly string[], options: ListOptions): string {
+export function runList(parts: readonly string[], options: ListOptions): void {
   const plan = makePlan('list', parts, options);
   const { course, suite } = plan.workspace.config;
   printNotes('note', plan.notes);
   // A test of the handout shares the entry of its port.
   const listed = plan.tests.filter(({ test }) => !plan.tests.some((other) => test.ports?.includes(other.test)));
-  const tests = listed.map(({ test, points }) => listedTest(test, points));
-  if (options.json) return `${JSON.stringify({ version: 1, tests }, null, 2)}\n`;
+  if (options.json) {
+    process.stdout.write(`${JSON.stringify({ version: 1, tests: listed.map(asJson) }, null, 2)}\n`);
+    return;
+  }
   const isGo = plan.workspace.submission.language === 'Go';
-  const named = isGo ? tests : tests.map(({ goName: _, ...test }) => test);
   // `labs test` counts a part's search among the stricter tests.
-  const searches = searchesFor(
-    plan.tests.map(({ test }) => test),
-    course,
-    suite,
-  );
-  return listText(course, [...named, ...searches.map((test) => ({ ...listedTest(test, 0), isUngraded: true }))]);
+  const planned = plan.tests.map(({ test }) => test);
+  const all = [...listed, ...searchesFor(planned, course, suite).map((test) => ({ test, points: 0 }))];
+  const lines = course.parts.flatMap(({ id, name, title }) => {
+    const own = all.filter(({ test }) => partOf(test.id) === id);
+    if (own.length === 0) return [];
+    const points = own.reduce((sum, each) => sum + each.points, 0);
+    return [`${id}  ${title} (${name}, ${points} points)`, ...own.flatMap((each) => testLines(each, isGo)), ''];
+  });
+  writeText(lines.join('\n'));
 }
 
-function listedTest(test: LabTest, points: number): ListedTest {
+function asJson({ test, points }: ListedTest): object {
   return {
     id: test.id,
     part: partOf(test.id),
@@ -63,34 +50,22 @@ function listedTest(test: LabTest, points: number): ListedTest {
     checks: test.property.statement,
     faults: test.faults,
     extra: test.isExtra,
-    ...(test.scenario && { scenario: `${test.scenario.at.file}:${test.scenario.at.line}` }),
-    ...(test.courseName !== undefined && { goName: test.courseName }),
+    scenario: test.scenario && `${test.scenario.at.file}:${test.scenario.at.line}`,
+    goName: test.courseName,
   };
-}
-
-function listText({ parts }: Course, tests: readonly ListedTest[]): string {
-  const lines: string[] = [];
-  for (const { id, name, title } of parts) {
-    const own = tests.filter(({ part }) => part === id);
-    if (own.length === 0) continue;
-    const points = own.reduce((sum, test) => sum + test.points, 0);
-    lines.push(`${id}  ${title} (${name}, ${points} points)`);
-    lines.push(...own.flatMap((test) => testLines(test, windowColumns())));
-    lines.push('');
-  }
-  return `${lines.join('\n')}`;
 }
 
 /** Narrowest window in which the texts stand beside the id of their test, instead of below it. */
 const BESIDE_COLUMNS_MIN = 110;
 
-function testLines(
-  { id, points, title, extra, goName, scenario, isUngraded, checks, faults }: ListedTest,
-  columns: number | undefined,
-): string[] {
+function testLines({ test, points }: ListedTest, isGo: boolean): string[] {
+  const { id, title, isExtra, courseName, scenario, property, faults } = test;
+  const columns = windowColumns();
+  const origin = scenario ? `${scenario.at.file}:${scenario.at.line}` : 'stricter';
+  const kind = isExtra ? `  [${origin}${isSearch(test) ? ', not graded' : ''}]` : '';
   const text = [
-    `${title}${extra ? `  [${scenario ?? 'stricter'}${isUngraded ? ', not graded' : ''}]` : ''}${goName === undefined ? '' : `  [${goName}]`}`,
-    `checks: ${checks}`,
+    `${title}${kind}${isGo && courseName !== undefined ? `  [${courseName}]` : ''}`,
+    `checks: ${property.statement}`,
     ...(faults.length > 0 ? [`faults: ${faults.join('; ')}`] : []),
   ].join('\n');
   if (columns !== undefined && columns < BESIDE_COLUMNS_MIN) {

@@ -32,13 +32,9 @@ export function nextSteps(
     return [step(`test ${last.part}`, 'runs all tests of this part')];
   }
   const following = course.parts[course.parts.findIndex(({ id }) => id === last.part) + 1];
+  const hasOriginals = testsOf(course, last.part).some(({ original }) => original);
   return [
-    step(
-      testsOf(course, last.part).some(({ original }) => original)
-        ? `test ${last.part} --seeds 20`
-        : `fuzz ${last.part}`,
-      'searches for rarer failures',
-    ),
+    step(hasOriginals ? `test ${last.part} --seeds 20` : `fuzz ${last.part}`, 'searches for rarer failures'),
     ...(following === undefined ? [] : [step(`test ${following.id}`, `tests the next part (${following.title})`)]),
   ];
 }

@@ -1,4 +1,4 @@
-import { firstNames } from '../../base/first-names.ts';
+import { listIds } from '../../base/first-names.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { loweredLimits } from '../../config/schema.ts';
 import { testsOf } from '../../labs/courses/course.ts';
@@ -20,10 +20,7 @@ export function passedNote({ parts }: ReportDocument, plan: Plan): string[] {
     testsOf(course, part.id).every((test) => !isInSuite(test, suite) || part.tests.some(({ id }) => id === test.id)),
   );
   if (!isWhole || parts.length === 0 || verdictLines(parts, []).some(({ state }) => state !== 'passed')) return [];
-  const names = firstNames(
-    parts.map(({ id }) => id),
-    PARTS_MAX,
-  ).join(', ');
+  const names = listIds(parts, PARTS_MAX);
   return [`${parts.length === 1 ? `Part ${names} has` : `Parts ${names} have`} passed. ${howToGoOn(plan)}`];
 }
 

@@ -9,6 +9,8 @@ import { addReportOptions } from '../report-options.ts';
 
 const HINT_LEVELS: HintLevel[] = ['off', 'rule', 'scenario'];
 
+export const TOKEN_HELP =
+  'the number of an error or warning in the last report (default: 1), a test name, a replay token, or a file from `labs shrink`';
 export const SEARCH_HELP = 'also search for rarer bugs, with runs that cost no points';
 
 /** Adds the options that decide which code runs. */

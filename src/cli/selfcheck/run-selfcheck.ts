@@ -105,30 +105,24 @@ async function checkReferences(
   const plannedRuns = planRuns({ course: config.course, parts, pattern: undefined, seed: 1, seeds });
   const onRaft = plannedRuns.filter(({ test: { entry } }) => entry === RAFT_ENTRY || entry.observesRaft);
   const substitutes = new Map([[RAFT_ENTRY, referencePath('second-raft')]]);
-  const reports = [
-    await checkReference('labs', plannedRuns, config, jobs),
-    await checkReference('second-raft', onRaft, config, jobs, { substitutes }),
-  ];
+  const check = async (
+    id: string,
+    runs: readonly PlannedRun[],
+    changes: LoadOptions = {},
+  ): Promise<ReferenceReport> => {
+    const tests = runs.map(({ test }) => test);
+    const submission = await loadSolution(config, tests, changes);
+    const results = await runPlan({ submission, plannedRuns: runs, jobs, limits: config.limits, consoleFd: undefined });
+    const failed = results.filter(({ run }) => run.status !== 'passed').map(describeRun);
+    return { id, runs: results.length, failures: failed.length, failed };
+  };
+  const reports = [await check('labs', plannedRuns), await check('second-raft', onRaft, { substitutes })];
   const { VARIANTS } = await loadReference<{ VARIANTS: readonly Variant[] }>('variants', 'index.ts');
   for (const { id, lab, patches } of VARIANTS) {
     const ofLab = plannedRuns.filter(({ test }) => test.entry.name === lab);
-    reports.push(await checkReference(id, ofLab, config, jobs, { patches }));
+    reports.push(await check(id, ofLab, { patches }));
   }
   return reports.filter(({ runs }) => runs > 0);
-}
-
-async function checkReference(
-  id: string,
-  plannedRuns: readonly PlannedRun[],
-  config: LoadedConfig,
-  jobs: number,
-  options: LoadOptions = {},
-): Promise<ReferenceReport> {
-  const tests = plannedRuns.map(({ test }) => test);
-  const submission = await loadSolution(config, tests, options);
-  const results = await runPlan({ submission, plannedRuns, jobs, limits: config.limits, consoleFd: undefined });
-  const failed = results.filter(({ run }) => run.status !== 'passed').map(describeRun);
-  return { id, runs: results.length, failures: failed.length, failed };
 }
 
 /** Processes items, `jobs` at a time. The results are in the order of the items. */

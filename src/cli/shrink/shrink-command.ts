@@ -1,17 +1,14 @@
 import { Command } from 'commander';
 import { SHRINK_LIMITS } from '../../failures/shrink/limits.ts';
 import { noteIdleOptions } from '../idle-options.ts';
-import { addCodeOptions, idleSuite } from '../run-tests/test-command.ts';
+import { addCodeOptions, idleSuite, TOKEN_HELP } from '../run-tests/test-command.ts';
 import type { ShrinkCommandOptions } from './run-shrink.ts';
 
 /** `labs shrink TOKEN|FILE` */
 export function shrinkCommand(): Command {
   const command = new Command('shrink')
     .description('find a smaller run with the same failure')
-    .argument(
-      '[token]',
-      'the number of an error or warning in the last report (default: 1), a test name, a replay token, or a file from `labs shrink`',
-    )
+    .argument('[token]', TOKEN_HELP)
     .option('--runs <n>', 'maximum number of runs to try', String(SHRINK_LIMITS.maxRuns))
     .option('--events <n>', 'stop after this many simulated events in total', String(SHRINK_LIMITS.maxEvents))
     .option('--output <file>', 'file for the smaller run (default: named after the test and the seed)');

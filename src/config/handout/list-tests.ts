@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { type Dirent, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { listNames } from '../../base/first-names.ts';
+import { orElse } from '../../base/or-else.ts';
 import { remembered } from '../../base/remembered.ts';
 import type { Original } from '../../testkit/lab-test/original.ts';
 import { compiledFiles, type GoFile, type TestBuild } from './compiled-files.ts';
@@ -97,16 +98,11 @@ function reasonToLeaveOut(top: string, folder: string): ListedTest['leftOut'] {
   return posix.basename(folder) === 'mr' && existsSync(join(top, folder, '..', 'mrapps')) ? 'plugins' : undefined;
 }
 
-/** The entries of a folder that Go looks at. */
+/** The entries of a folder that Go looks at. Go skips a folder that it may not read, too. */
 function readEntries(folder: string): Dirent[] {
-  try {
-    return readdirSync(folder, { withFileTypes: true })
-      .filter(({ name }) => !/^([._]|(testdata|vendor|node_modules)$)|@v\d/.test(name))
-      .sort((a, b) => (a.name < b.name ? -1 : 1));
-  } catch {
-    // Go skips a folder that it may not read, too.
-    return [];
-  }
+  return orElse(() => readdirSync(folder, { withFileTypes: true }), [])
+    .filter(({ name }) => !/^([._]|(testdata|vendor|node_modules)$)|@v\d/.test(name))
+    .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
 interface Source extends GoFile {

@@ -5,8 +5,7 @@ import { matchesGlobs } from '../../base/globs.ts';
 import { realPath } from '../../base/real-path.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { shownLine, shownText } from '../../base/shown-text.ts';
-import type { LoadedConfig, LoadedScenarios } from '../../config/load-config.ts';
-import { refuseScenarios } from '../../config/load-config.ts';
+import { type LoadedConfig, type LoadedScenarios, refuseScenarios } from '../../config/load-config.ts';
 import { findTest } from '../../config/names.ts';
 import { requiredPoints } from '../../config/resolve-config.ts';
 import { type Course, testsOf } from '../../labs/courses/course.ts';
@@ -14,9 +13,8 @@ import { withScenarios } from '../../scenarios/with-scenarios.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import type { DeclaredScenario, ScenarioFile } from '../../testkit/lab-test/user-scenario.ts';
 import type { ScenarioOrigins } from '../options.ts';
-import { confinementOf } from './confinement.ts';
 import { loadScenarioFiles } from './load-files.ts';
-import { liesInAny } from './origins.ts';
+import { confinementOf, liesInAny } from './origins.ts';
 import type { Confinement } from './run-steps.ts';
 
 export interface ScenarioRequest {

@@ -10,9 +10,8 @@ import { stubDigest } from '../../submission/typescript/is-stub.ts';
 import type { DeclaredScenario } from '../../testkit/lab-test/user-scenario.ts';
 import type { ScenarioOrigins } from '../options.ts';
 import { hides, homeOf, refuseImports } from './add-scenarios.ts';
-import { confinementOf } from './confinement.ts';
 import { loadScenarioFiles } from './load-files.ts';
-import { liesIn, liesInAny } from './origins.ts';
+import { confinementOf, liesIn, liesInAny } from './origins.ts';
 
 /** The entries of a lab's folder that neither students nor autograders get. */
 const STAFF_ONLY = ['solution', 'bugs.json'];

@@ -5,6 +5,7 @@ import { realPath } from '../../base/real-path.ts';
 import { findLabTree } from '../../submission/go/lab-tree.ts';
 import { foldersAbove } from '../../submission/typescript/folders-above.ts';
 import { type CodeOptions, type PlanCommand, type ScenarioOrigins, wantsSandbox } from '../options.ts';
+import type { Confinement } from './run-steps.ts';
 
 /** Follows from the command line alone, and never from a config or another file that a submission could have brought. */
 export function originsFor(options: CodeOptions & { base?: string }, command?: PlanCommand): ScenarioOrigins {
@@ -64,4 +65,27 @@ export function liesIn(folder: string, path: string): boolean {
 
 export function liesInAny(folders: readonly string[] | undefined, path: string): boolean {
   return folders?.some((folder) => liesIn(folder, path)) === true;
+}
+
+interface Folders {
+  /** The folder of the code under test, as the config names it. */
+  code: string;
+  /** The folders of the config, and of the scenarios that have not come with the code. */
+  staff: readonly string[];
+}
+
+/** Says what a scenario file may import and read; undefined if loading it needs no sandbox. */
+export function confinementOf(
+  { path, isOwn }: { path: string; isOwn: boolean },
+  { own, aroundConfig }: ScenarioOrigins,
+  { code, staff }: Folders,
+): Confinement | undefined {
+  if (own === undefined) return undefined;
+  if (aroundConfig !== undefined) {
+    // The config's author may not have written the code that it names.
+    const folders = liesInAny(aroundConfig, path) ? aroundConfig : [...aroundConfig, topOfCode(code)];
+    return { folders: folders.map(realPath).filter(existsSync), hasSharedCode: false };
+  }
+  if (isOwn) return { folders: own.map(realPath), hasSharedCode: false };
+  return { folders: [...new Set(staff)], hasSharedCode: true };
 }

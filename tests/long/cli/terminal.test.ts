@@ -37,6 +37,11 @@ describe.skipIf(!HAS_TERMINAL)('in a terminal', () => {
     },
   );
 
+  test.each(['list 2A', 'doctor'])('labs %s --json prints JSON, however narrow the window is', async (words) => {
+    const text = (await inTerminal(`labs ${words} --json`, { columns: 50, cwd: folderWith({}) }).screen()).join('\n');
+    expect(JSON.parse(text.slice(text.indexOf('{'), text.lastIndexOf('}') + 1))).toMatchObject({ version: 1 });
+  });
+
   test('a long page goes through the pager, and is printed if the pager does not start', async () => {
     const screen = async (words, PAGER) =>
       (await inTerminal(`labs ${words}`, { rows: 24, env: { PAGER } }).screen()).join('\n');

@@ -2,7 +2,7 @@ import stringWidth from 'string-width';
 import { describe, expect, test } from 'vitest';
 import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { answerQuestion } from '../../../src/cli/explain/answer-questions.ts';
-import { nextCommand } from '../../../src/cli/explain/next-command.ts';
+import { nextCommand } from '../../../src/cli/explain/print-story.ts';
 import { storyOf } from '../../../src/cli/explain/story-of.ts';
 import { type Bug, commitsOldTerms, forgetsSessions, inFile } from '../../scenario/search/buggy.ts';
 import { explained, textOf } from '../../scenario/search/explained.ts';

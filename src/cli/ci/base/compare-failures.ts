@@ -95,13 +95,9 @@ export async function compareFailures(
   }
   return {
     tests: samples.map((sample) => {
-      const age = ageOf(representativeOf(sample));
-      const reason =
-        age === 'unknown'
-          ? whyUnknown(representativeOf(sample), sides.base)
-          : age === 'rare'
-            ? sample.trouble
-            : undefined;
+      const representative = representativeOf(sample);
+      const age = ageOf(representative);
+      const reason = age === 'unknown' ? whyUnknown(representative, sides.base) : age === 'rare' && sample.trouble;
       return {
         id: sample.planned.test.id,
         age,

@@ -113,17 +113,15 @@ export async function judgeChange(plan: Plan, given: Job): Promise<CiResult> {
   };
   const explain: Explain = async (timeS) => {
     const documents: ReportDocument[] = [];
-    for (const pass of passes) documents.push(await explainedPass(pass, timeS));
+    for (const pass of passes) {
+      // The document of a pass may lack tests that it has run.
+      const ids = new Set(outcomesOf(pass.document).map(({ id }) => id));
+      documents.push(pass.explain ? keepTests(await pass.explain(timeS), (id) => ids.has(id)) : pass.document);
+    }
     return { ...documents.reduce(joinDocuments), ...comparison };
   };
   const hasFailures = passes.some((pass) => pass.explain);
   return { document: { ...document, ...comparison }, required, explain: hasFailures ? explain : undefined };
-}
-
-/** The document of a pass may lack tests that it has run. */
-async function explainedPass({ document, explain }: Pass, timeS: () => number): Promise<ReportDocument> {
-  const ids = new Set(outcomesOf(document).map(({ id }) => id));
-  return explain ? keepTests(await explain(timeS), (id) => ids.has(id)) : document;
 }
 
 function portsReview(before: Side, base: Base): Review {
