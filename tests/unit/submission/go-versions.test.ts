@@ -34,9 +34,9 @@ it('the advice names another release than the installed one, and a command if th
 it('a patch finds a function whatever its variables are called, and names one that is gone', () => {
   const source = 'package a\n\nfunc (lock *Mutex) Move(old, new string, b []byte) (int, error) {\n}\n';
   const library = new GoLibrary({ root: folderWith({ 'src/a.go': source }) });
-  library.prepend('a.go', 'Mutex.Move', ({ receiver, parameters }) => `hook(${[receiver, ...parameters]})`);
+  library.prepend('a.go', 'Mutex.Move', 'hook($this,$all)');
   expect(library.read('a.go')).toContain('(int, error) {\nhook(lock,old,new,b)\n}');
-  expect(() => library.prepend('a.go', 'Move', () => '')).toThrow('its a.go has no function Move');
+  expect(() => library.prepend('a.go', 'Move', '')).toThrow('its a.go has no function Move');
   expect(() => library.append('b.go', 'var x int')).toThrow('its b.go');
 });
 

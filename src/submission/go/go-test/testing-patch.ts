@@ -26,11 +26,11 @@ export function testing(library: GoLibrary, machine: MachineName, tellsSubtests 
   for (const file of [...PRINTING, runner].map((name) => `testing/${name}.go`))
     for (const [pattern, replacement] of PRINTS)
       if (library.read(file).search(pattern) >= 0) library.replace(file, pattern, 'print', replacement);
-  library.prepend(TESTING, 'common.log', ({ receiver, parameters: [text] }) => `${receiver}.labsLog(${text})`);
-  library.prepend(TESTING, 'common.Fail', ({ receiver }) => `${receiver}.labsFail()`);
-  library.prepend(TESTING, 'common.SkipNow', () => 'labsSkip()');
-  library.prepend(TESTING, 'T.report', ({ receiver }) => `${receiver}.labsResult()`);
-  library.prepend('testing/fuzz.go', 'F.report', ({ receiver }) => `${receiver}.labsResult()`);
+  library.prepend(TESTING, 'common.log', '$this.labsLog($1)');
+  library.prepend(TESTING, 'common.Fail', '$this.labsFail()');
+  library.prepend(TESTING, 'common.SkipNow', 'labsSkip()');
+  library.prepend(TESTING, 'T.report', '$this.labsResult()');
+  library.prepend('testing/fuzz.go', 'F.report', '$this.labsResult()');
   const example = /\b(\w+) = (\w+)\.processRunResult\(.*/;
   library.replace(`testing/${runner}.go`, example, 'result of an example', '$&; labsResult($2.Name, !$1, false)');
   library.replace(TESTING, /^type M struct \{/m, 'type M', '$& labsIsMain bool;');

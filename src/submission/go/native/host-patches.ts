@@ -20,20 +20,20 @@ export function hostPatches(library: GoLibrary, isPlain: boolean): void {
   programs(library);
   testing(library, 'native', isPlain);
   addFolder(library, 'testing', 'testing');
-  library.prepend('testing/testing.go', 'common.FailNow', () => 'labsFailNow()');
+  library.prepend('testing/testing.go', 'common.FailNow', 'labsFailNow()');
 }
 
 function reports(library: GoLibrary): void {
   addFolder(library, 'runtime', 'runtime');
-  library.prepend('runtime/proc.go', 'schedinit', () => 'labsStart()');
+  library.prepend('runtime/proc.go', 'schedinit', 'labsStart()');
   library.replace('runtime/proc.go', /^\tmainStarted = true/m, 'start of main', '$&; labsStartWarden()');
-  library.prepend('runtime/proc.go', 'os_beforeExit', () => 'labsExit()');
+  library.prepend('runtime/proc.go', 'os_beforeExit', 'labsExit()');
   library.replace('runtime/print.go', /\bwriteErr\(/g, 'output', 'labsPrint(');
   library.replace('runtime/panic.go', /^\t+exit\(2\)/gm, 'end of a panic', 'labsReport("crashed", ""); $&');
   const noMemory = /\bthrow\("runtime: out of memory"\)/g;
   library.replace('runtime/mem_linux.go', noMemory, 'lack of memory', 'labsReport("out of memory", ""); $&');
   // The detector asks for the names of functions only to print a race.
-  library.prepend('runtime/race.go', 'raceSymbolizeCode', () => 'labsReport("race", "")');
+  library.prepend('runtime/race.go', 'raceSymbolizeCode', 'labsReport("race", "")');
 }
 
 function systemCalls(library: GoLibrary): void {
@@ -58,15 +58,14 @@ function programs(library: GoLibrary): void {
     library,
     'os/executable.go',
     'Executable',
-    () => `if own := labs.LabsArguments()[0]; labs.LabsIsOn() && own != "" && own[0] == '/' { return own, nil }`,
+    `if own := labs.LabsArguments()[0]; labs.LabsIsOn() && own != "" && own[0] == '/' { return own, nil }`,
   );
   library.replace('plugin/plugin.go', /^package plugin/m, 'package clause', '$&; import "syscall"');
   hook(
     library,
     'plugin/plugin.go',
     'Open',
-    ({ parameters: [path] }) =>
-      `if built := syscall.LabsBuilt("", ${path}); built != "" { ${path} = built } else { labs.LabsLeave("a plugin without a source") }`,
+    'if built := syscall.LabsBuilt("", $1); built != "" { $1 = built } else { labs.LabsLeave("a plugin without a source") }',
   );
   const file = 'os/exec/lp_unix.go';
   const [, lookPath = ''] = library.find(file, /^func ([lL]ookPath)\(/m, 'function LookPath');
@@ -74,9 +73,8 @@ function programs(library: GoLibrary): void {
     library,
     file,
     lookPath,
-    ({ parameters: [name] }) =>
-      `if !strings.Contains(${name}, "/") { if !syscall.LabsIsFilter(${name}) { labs.LabsLeave("the program " + ${name}) }
-} else if syscall.LabsBuilt("", ${name}) != "" { return ${name}, nil }`,
+    `if !strings.Contains($1, "/") { if !syscall.LabsIsFilter($1) { labs.LabsLeave("the program " + $1) }
+} else if syscall.LabsBuilt("", $1) != "" { return $1, nil }`,
   );
   library.replace(
     file,

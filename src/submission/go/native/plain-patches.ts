@@ -9,6 +9,6 @@ export function plainPatches(library: GoLibrary): void {
   addFolder(library, 'plain-testing', 'testing');
   library.replace(TESTING, /\blabsIsMain: labsStart\(\)/, 'new M', 'labsIsMain: labsStart() && labsKeepTests(tests)');
   library.replace(TESTING, /\b(\w+)\.Run\(\w+\.Name, \w+\.F\)/, 'loop over the tests', '$1.labsNoteRoot(tests); $&');
-  library.prepend(TESTING, 'tRunner', ({ parameters: [test] }) => `${test}.labsMark("test begins")`);
-  library.prepend(TESTING, 'T.report', ({ receiver }) => `defer ${receiver}.labsMark("test ends")`);
+  library.prepend(TESTING, 'tRunner', '$1.labsMark("test begins")');
+  library.prepend(TESTING, 'T.report', 'defer $this.labsMark("test ends")');
 }

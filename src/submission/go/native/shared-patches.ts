@@ -22,7 +22,7 @@ export function sharedPatches(library: GoLibrary, isRace: boolean): void {
 
 function gobCosts(library: GoLibrary): void {
   const file = `${GOB}/encoder.go`;
-  hook(library, file, 'NewEncoder', () => 'labs.LabsBeginMessage()');
+  hook(library, file, 'NewEncoder', 'labs.LabsBeginMessage()');
   library.replace(file, /^type Encoder struct \{/m, 'type Encoder', '$& labsCopied int;');
   const encode = /\benc\.encode\(state\.b, value, ut\)/;
   library.replace(
@@ -36,8 +36,7 @@ function gobCosts(library: GoLibrary): void {
     library.prepend(
       `${GOB}/encode.go`,
       name,
-      ({ parameters: [, state, value] }) =>
-        `if enc := ${state}.enc; !enc.countState.sendZero { enc.labsCopied += ${value}.Len() }`,
+      'if enc := $2.enc; !enc.countState.sendZero { enc.labsCopied += $3.Len() }',
     );
 }
 

@@ -5,7 +5,7 @@ import type { GoLibrary } from './go-library.ts';
 function aside(library: GoLibrary): void {
   const [file, draw] =
     library.read('runtime/rand.go') === '' ? ['runtime/stubs.go', 'fastrand'] : ['runtime/rand.go', 'rand'];
-  library.prepend(file, draw, () => 'if *labsAside() != 0 { return 0 }');
+  library.prepend(file, draw, 'if *labsAside() != 0 { return 0 }');
   const address = `(*uint32)(unsafe.Pointer(uintptr(${LIBRARY_SWITCH.isAside})))`;
   library.append(file, `//go:nosplit\nfunc labsAside() *uint32 { return ${address} }`);
 }
@@ -28,7 +28,7 @@ export function collector(library: GoLibrary): void {
     'scavenging',
     'bytesToScavenge > 0 && !labsIsQuiet() {',
   );
-  library.prepend('runtime/mgc.go', 'clearpools', () => 'if labsIsQuiet() && !labsIsAsked { return }');
+  library.prepend('runtime/mgc.go', 'clearpools', 'if labsIsQuiet() && !labsIsAsked { return }');
 }
 
 function collectAtOnce(library: GoLibrary): void {
@@ -40,11 +40,7 @@ function collectAtOnce(library: GoLibrary): void {
     'method gcTrigger.test',
     '$& if labsIsQuiet() && $1.kind == gcTriggerHeap { return labsIsDue() };',
   );
-  library.prepend(
-    file,
-    'gcStart',
-    ({ parameters: [trigger] }) => `if labsIsQuiet() && !labsIsCollecting { labsKeepingDraws(${trigger}); return }`,
-  );
+  library.prepend(file, 'gcStart', 'if labsIsQuiet() && !labsIsCollecting { labsKeepingDraws($1); return }');
   // Older versions take it for an error that everything is swept when marking ends.
   const barrier = /\bif !(\w+)\.valid \{\n\s+throw\("failed to set sweep barrier"\)/;
   if (barrier.test(library.read(file))) {
@@ -69,22 +65,18 @@ function collectAtOnce(library: GoLibrary): void {
 
 /** Workers, the scavenger and the goroutines of finalizers would take turns in the scheduler's queues, and set timers. */
 function wakeNobody(library: GoLibrary): void {
-  library.prepend('runtime/mgc.go', 'gcBgMarkStartWorkers', () => 'if labsIsQuiet() { return }');
-  library.prepend('runtime/mgcscavenge.go', 'scavengerState.wake', () => 'if labsIsQuiet() { return }');
+  library.prepend('runtime/mgc.go', 'gcBgMarkStartWorkers', 'if labsIsQuiet() { return }');
+  library.prepend('runtime/mgcscavenge.go', 'scavengerState.wake', 'if labsIsQuiet() { return }');
   const file = 'runtime/mfinal.go';
-  library.prepend(
-    file,
-    'queuefinalizer',
-    ({ parameters: [object, finalizer] }) => `if labsIsQuiet() && labsFinalized(${object}, ${finalizer}) { return }`,
-  );
-  library.prepend(file, 'wakefing', () => 'if labsIsQuiet() && !labsIsAsked { return nil }');
+  library.prepend(file, 'queuefinalizer', 'if labsIsQuiet() && labsFinalized($1, $2) { return }');
+  library.prepend(file, 'wakefing', 'if labsIsQuiet() && !labsIsAsked { return nil }');
   // Up to Go 1.24, the goroutine of finalizers runs cleanups, too.
   const hasQueue = library.read('runtime/mcleanup.go').includes(') needsWake(');
   if (hasQueue)
     library.prepend(
       'runtime/mcleanup.go',
       'cleanupQueue.needsWake',
-      () => 'if labsIsQuiet() && !labsIsAsked { return false }',
+      'if labsIsQuiet() && !labsIsAsked { return false }',
     );
   library.append(
     file,

@@ -12,24 +12,14 @@ const CALLS = 'Open Close Read Pread Write Pwrite Seek ReadDirent Fstat Stat Lst
  */
 export function files(library: GoLibrary): void {
   const forward = (file: string, name: string) =>
-    name +
-    library.prepend(file, name, ({ parameters }) => `if LabsFiles != nil { return LabsFiles.${name}(${parameters}) }`)
-      .signature;
+    name + library.prepend(file, name, `if LabsFiles != nil { return LabsFiles.${name}($all) }`).signature;
   const methods = [forward('syscall/syscall_js.go', 'Umask'), ...CALLS.map((name) => forward(FILE, name))];
-  library.prepend(
-    FILE,
-    'fsCall',
-    () => 'if LabsFiles != nil { return js.Undefined(), LabsFiles.Other(name, args...) }',
-  );
+  library.prepend(FILE, 'fsCall', 'if LabsFiles != nil { return js.Undefined(), LabsFiles.Other(name, args...) }');
   for (const [name, stream, number] of [
     ['Read', 'LabsInput', 0],
     ['Write', 'LabsOutput', OUTPUT_FD],
   ] as const)
-    library.prepend(
-      FILE,
-      name,
-      ({ parameters: [fd, b] }) => `if ${fd} == ${number} && ${stream} != nil { return ${stream}(${b}) }`,
-    );
+    library.prepend(FILE, name, `if $1 == ${number} && ${stream} != nil { return ${stream}($2) }`);
   library.append(
     FILE,
     `var LabsFiles interface {
@@ -39,6 +29,6 @@ Other(name string, args ...interface{}) error
 var LabsInput, LabsOutput func([]byte) (int, error)
 func LabsErrno(code string) error { return errnoByCode[code] }`,
   );
-  library.prepend('os/tempfile.go', 'nextRandom', () => 'if LabsTemporary != nil { return LabsTemporary() }');
+  library.prepend('os/tempfile.go', 'nextRandom', 'if LabsTemporary != nil { return LabsTemporary() }');
   library.append('os/tempfile.go', 'var LabsTemporary func() string');
 }

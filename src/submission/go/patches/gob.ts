@@ -13,7 +13,7 @@ export function gobMemo(library: GoLibrary): void {
 
 /** The memo hangs on a variable of the runtime, so that `runtime.GC` can forget it. */
 function root(library: GoLibrary): void {
-  library.prepend('runtime/mgc.go', 'GC', () => 'LabsGobMemo = nil');
+  library.prepend('runtime/mgc.go', 'GC', 'LabsGobMemo = nil');
   library.append('runtime/mgc.go', 'var LabsGobMemo unsafe.Pointer');
 }
 
@@ -22,8 +22,7 @@ function types(library: GoLibrary): void {
   library.prepend(
     'encoding/gob/type.go',
     'validUserType',
-    ({ parameters: [type] }) =>
-      `if labsIsOn() { if known := labsUserType(${type}); known != nil { return known, nil } }`,
+    'if labsIsOn() { if known := labsUserType($1); known != nil { return known, nil } }',
   );
   const name = /\b(\w+), (\w+) := concreteTypeToName\.Load\(ut\.base\)/;
   library.replace(

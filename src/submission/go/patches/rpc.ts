@@ -9,11 +9,7 @@ const [CLIENT, SERVER] = ['net/rpc/client.go', 'net/rpc/server.go'];
 export function rpc(library: GoLibrary): void {
   library.replace(CLIENT, /^package rpc$/m, 'package clause', '$&; import labstime "time"');
   library.replace(CLIENT, /^type Client struct \{/m, 'type Client', '$& labsOnce sync.Once; labsPlace string;');
-  library.prepend(
-    CLIENT,
-    'Client.send',
-    ({ receiver, parameters }) => `if ${receiver}.labsSend(${parameters}) { return }`,
-  );
+  library.prepend(CLIENT, 'Client.send', 'if $this.labsSend($all) { return }');
   library.append(CLIENT, OF_CLIENT);
   library.replace(SERVER, /^package rpc$/m, 'package clause', '$&; import labsstrings "strings"');
   library.replace(
@@ -22,7 +18,7 @@ export function rpc(library: GoLibrary): void {
     'reading of a header',
     '= server.labsReadHeader($1, $2)',
   );
-  library.prepend(SERVER, 'Server.register', ({ parameters: [receiver] }) => `LabsRegistered(${receiver})`);
+  library.prepend(SERVER, 'Server.register', 'LabsRegistered($1)');
   library.append(SERVER, OF_SERVER);
 }
 

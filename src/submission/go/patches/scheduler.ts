@@ -13,15 +13,14 @@ const POLLING = [
 
 /** The library counts what takes time in a loop, lets goroutines contend for a lock, and can renumber a goroutine. */
 export function scheduler(library: GoLibrary): void {
-  for (const [file, counter, names] of POLLING)
-    for (const name of names) library.prepend(file, name, () => `${counter}++`);
+  for (const [file, counter, names] of POLLING) for (const name of names) library.prepend(file, name, `${counter}++`);
   for (const file of ['sync/mutex.go', 'time/time.go', 'os/file.go']) library.append(file, 'var LabsPolls int');
   for (const [file, lock, unlock] of [
     ['sync/mutex.go', 'Mutex.Lock', 'Mutex.Unlock'],
     ['sync/rwmutex.go', 'RWMutex.RLock', 'RWMutex.RUnlock'],
   ] as const) {
-    library.prepend(file, lock, () => 'if LabsContend != nil { LabsContend() }; LabsHeld++');
-    library.prepend(file, unlock, () => 'if LabsHeld > 0 { LabsHeld-- }');
+    library.prepend(file, lock, 'if LabsContend != nil { LabsContend() }; LabsHeld++');
+    library.prepend(file, unlock, 'if LabsHeld > 0 { LabsHeld-- }');
   }
   library.append('sync/mutex.go', 'var LabsContend func()\nvar LabsHeld int');
   // The types of both fields differ between versions.

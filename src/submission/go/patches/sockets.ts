@@ -21,21 +21,15 @@ export function sockets(library: GoLibrary): void {
   accept(library, 'net/tcpsock.go', 'TCPConn', 'SetLinger SetKeepAlive SetKeepAlivePeriod SetNoDelay');
   if (library.read('net/tcpsock_unix.go').includes('SetKeepAliveConfig('))
     accept(library, 'net/tcpsock_unix.go', 'TCPConn', 'SetKeepAliveConfig');
-  library.prepend(
-    'net/unixsock_posix.go',
-    'UnixListener.SetUnlinkOnClose',
-    ({ receiver: l, parameters }) =>
-      `if ${l}.ok() && ${l}.fd.labsListener != nil { ${l}.fd.labsListener.SetUnlinkOnClose(${parameters}) }`,
-  );
+  const setUnlink = ifOurs('labsListener', '$this.fd.labsListener.SetUnlinkOnClose($all)');
+  library.prepend('net/unixsock_posix.go', 'UnixListener.SetUnlinkOnClose', setUnlink);
   for (const [file, kind] of KINDS) {
     passOn(library, file, `${kind}Conn`, 'labsConn', 'CloseRead CloseWrite');
     passOn(library, file, `${kind}Listener`, 'labsListener', 'Close SetDeadline');
-    const accepted = (l: string) => `labsTypedConn(${l}.fd.labsListener.Accept())`;
-    const when = (l: string, body: string) => `if ${l}.ok() && ${l}.fd.labsListener != nil { ${body} }`;
-    library.prepend(file, `${kind}Listener.Accept`, ({ receiver: l }) => when(l, `return ${accepted(l)}`));
-    library.prepend(file, `${kind}Listener.Accept${kind}`, ({ receiver: l }) =>
-      when(l, `c, err := ${accepted(l)}; typed, _ := c.(*${kind}Conn); return typed, err`),
-    );
+    const accepted = 'labsTypedConn($this.fd.labsListener.Accept())';
+    const typed = `c, err := ${accepted}; typed, _ := c.(*${kind}Conn); return typed, err`;
+    library.prepend(file, `${kind}Listener.Accept`, ifOurs('labsListener', `return ${accepted}`));
+    library.prepend(file, `${kind}Listener.Accept${kind}`, ifOurs('labsListener', typed));
   }
 }
 
@@ -53,35 +47,28 @@ function openHere(library: GoLibrary): void {
 }`,
     );
   for (const [file, kind] of KINDS) {
-    const typed = (call: string, type: string, [network, ...addresses]: readonly string[]) => {
-      const address = addresses.at(-1);
-      return `if labsIsOurs(${network}) {
+    const typed = (call: string, type: string, address: string) => `if labsIsOurs($1) {
 	text := ":0"; if ${address} != nil { text = ${address}.String() }
-	opened, err := ${call}(${network}, text); typed, _ := opened.(*${kind}${type}); return typed, err
+	opened, err := ${call}($1, text); typed, _ := opened.(*${kind}${type}); return typed, err
 }`;
-    };
-    library.prepend(file, `Dial${kind}`, ({ parameters }) => typed('Dial', 'Conn', parameters));
-    library.prepend(file, `Listen${kind}`, ({ parameters }) => typed('Listen', 'Listener', parameters));
+    library.prepend(file, `Dial${kind}`, typed('Dial', 'Conn', '$3'));
+    library.prepend(file, `Listen${kind}`, typed('Listen', 'Listener', '$2'));
   }
 }
 
+/** Statements for a method of a connection or a listener, which run only if one of ours is in that field. */
+export function ifOurs(field: string, statements: string): string {
+  return `if $this.ok() && $this.fd.${field} != nil { ${statements} }`;
+}
+
 function passOn(library: GoLibrary, file: string, type: string, field: string, methods: string): void {
-  for (const method of methods.split(' ')) {
-    library.prepend(file, `${type}.${method}`, ({ receiver, parameters }) => {
-      const ours = `${receiver}.fd.${field}`;
-      return `if ${receiver}.ok() && ${ours} != nil { return ${ours}.${method}(${parameters}) }`;
-    });
-  }
+  for (const method of methods.split(' '))
+    library.prepend(file, `${type}.${method}`, ifOurs(field, `return $this.fd.${field}.${method}($all)`));
 }
 
 /** The options of a connection succeed, and change nothing. */
 function accept(library: GoLibrary, file: string, type: string, methods: string): void {
-  for (const method of methods.split(' '))
-    library.prepend(
-      file,
-      `${type}.${method}`,
-      ({ receiver: c }) => `if ${c}.ok() && ${c}.fd.labsConn != nil { return nil }`,
-    );
+  for (const method of methods.split(' ')) library.prepend(file, `${type}.${method}`, ifOurs('labsConn', 'return nil'));
 }
 
 const GLUE = `type LabsConn interface { Conn; CloseRead() error; CloseWrite() error }

@@ -1,4 +1,5 @@
 import type { GoLibrary } from './go-library.ts';
+import { ifOurs } from './sockets.ts';
 
 const UDP = 'net/udpsock_posix.go';
 
@@ -8,34 +9,23 @@ const UDP = 'net/udpsock_posix.go';
  */
 export function testSockets(library: GoLibrary): void {
   library.append('net/net.go', 'var LabsFile func(LabsConn) (*os.File, error)');
-  library.prepend(
-    'net/net.go',
-    'conn.File',
-    ({ receiver: c }) => `if ${c}.ok() && ${c}.fd.labsConn != nil { return LabsFile(${c}.fd.labsConn) }`,
-  );
+  library.prepend('net/net.go', 'conn.File', ifOurs('labsConn', 'return LabsFile($this.fd.labsConn)'));
   library.append(UDP, GLUE);
-  for (const method of ['sysDialer.dialUDP', 'sysListener.listenUDP'])
-    library.prepend(
-      UDP,
-      method,
-      ({ receiver, parameters: [, local, remote = 'nil'] }) =>
-        `if LabsBind != nil { return labsBind(${receiver}.network, ${local}, ${remote}) }`,
-    );
+  library.prepend(UDP, 'sysDialer.dialUDP', 'if LabsBind != nil { return labsBind($this.network, $2, $3) }');
+  library.prepend(UDP, 'sysListener.listenUDP', 'if LabsBind != nil { return labsBind($this.network, $2, nil) }');
   for (const [method, body] of Object.entries(METHODS))
-    library.prepend(UDP, `UDPConn.${method}`, ({ receiver, parameters: [b = '', ...rest] }) => {
-      return `if ours, ok := ${receiver}.fd.labsConn.(LabsDatagrams); ok { ${body(b, rest.at(-1))} }`;
-    });
+    library.prepend(UDP, `UDPConn.${method}`, `if ours, ok := $this.fd.labsConn.(LabsDatagrams); ok { ${body} }`);
 }
 
-/** The new bodies, from the names of the first and the last parameter. */
-const METHODS: Readonly<Record<string, (b: string, to?: string) => string>> = {
-  readFrom: (b) => `return ours.Receive(${b})`,
-  readFromAddrPort: (b) => `n, from, err := ours.Receive(${b}); return n, labsAddrPort(from), err`,
-  readMsg: (b) => `n, from, err := ours.Receive(${b}); return n, 0, 0, labsAddrPort(from), err`,
-  writeTo: (b, to) => `return ours.Send(${b}, ${to})`,
-  writeToAddrPort: (b, to) => `return ours.Send(${b}, labsUDPAddr(${to}))`,
-  writeMsg: (b, to) => `n, err := ours.Send(${b}, ${to}); return n, 0, err`,
-  writeMsgAddrPort: (b, to) => `n, err := ours.Send(${b}, labsUDPAddr(${to})); return n, 0, err`,
+/** The new bodies. */
+const METHODS = {
+  readFrom: 'return ours.Receive($1)',
+  readFromAddrPort: 'n, from, err := ours.Receive($1); return n, labsAddrPort(from), err',
+  readMsg: 'n, from, err := ours.Receive($1); return n, 0, 0, labsAddrPort(from), err',
+  writeTo: 'return ours.Send($1, $2)',
+  writeToAddrPort: 'return ours.Send($1, labsUDPAddr($2))',
+  writeMsg: 'n, err := ours.Send($1, $3); return n, 0, err',
+  writeMsgAddrPort: 'n, err := ours.Send($1, labsUDPAddr($3)); return n, 0, err',
 };
 
 const GLUE = `type LabsDatagrams interface { LabsConn; Receive([]byte) (int, *UDPAddr, error); Send([]byte, *UDPAddr) (int, error) }
