@@ -40,7 +40,7 @@ export function planRuns(request: PlanRequest): PlannedRun[] {
 /** @throws LabsError for a part or test that does not exist. */
 export function requestedTests({ course, parts, pattern, suite }: Omit<PlanRequest, 'seed' | 'seeds'>): LabTest[] {
   const tests = ofSuite(testsCalled(course, parts), suite);
-  const wanted = pattern === undefined ? tests : tests.filter(({ id }) => matches(id, pattern));
+  const wanted = tests.filter(({ id }) => id.toLowerCase().includes(pattern?.toLowerCase() ?? ''));
   if (wanted.length > 0) return wanted;
   if (tests.length === 0 && course.unlisted !== undefined) {
     const message = `the handout has no test for ${parts.join(', ')}, and our tests do not fit it`;
@@ -72,8 +72,4 @@ function ofSuite(tests: readonly LabTest[], suite: Suite | undefined): LabTest[]
   if (wanted.length > 0 || tests.length === 0) return wanted;
   const named = tests.length === 1 ? tests[0]?.id : 'any of the selected tests';
   throw new LabsError('unknown-test', `the suite '${suite}' does not include ${named}`, { hint: 'add --suite all' });
-}
-
-function matches(id: string, pattern: string): boolean {
-  return id.toLowerCase().includes(pattern.toLowerCase());
 }

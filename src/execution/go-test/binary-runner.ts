@@ -30,10 +30,10 @@ export class BinaryRunner {
   #source: WorkerSource | undefined;
   #isClosed = false;
 
-  constructor({ startWorker = trustedWorker, workers, sandbox }: RunnerOptions = {}) {
+  constructor({ startWorker, workers, sandbox }: RunnerOptions = {}) {
     this.#native = new NativeRunner(sandbox);
     this.#source = workers;
-    this.#startWorker = startWorker;
+    this.#startWorker = startWorker ?? (() => new WorkerProcess({ ...TRUSTED, consoleFd: undefined }));
   }
 
   /** @throws MachineTrouble when the machine cannot run the binary. */
@@ -107,8 +107,4 @@ export class BinaryRunner {
     this.#native.close();
     this.#worker?.close();
   }
-}
-
-function trustedWorker(): Worker {
-  return new WorkerProcess({ ...TRUSTED, consoleFd: undefined });
 }

@@ -2,7 +2,7 @@ import type { LabsError } from '../../base/errors.ts';
 import { shownLine, shownText } from '../../base/shown-text.ts';
 import { courseTestPasses, itBuilds, noDataRace } from '../../contract/all-labs.ts';
 import { BLIND, type DataRace } from '../../harness/nodes/data-race.ts';
-import { type Complaint, framesOf } from '../../harness/nodes/go/machine/test-reports.ts';
+import { type Complaint, framesOf, type Print } from '../../harness/nodes/go/machine/test-reports.ts';
 import { digestOf } from '../../submission/cache.ts';
 import { describeAccess } from '../../testkit/lab-test/data-races.ts';
 import { DURING_RUN, type Named } from '../../testkit/lab-test/during-run.ts';
@@ -20,11 +20,26 @@ import { ruled } from '../../verdict/ruling.ts';
 import { headlineOf } from './headline-of.ts';
 import { type BinaryEnd, CAPACITY, STEP_CPU_MS } from './messages.ts';
 
-export interface OriginalVerdict {
+interface OriginalVerdict {
   /** `skipped`: the test has skipped itself. */
   status: RunStatus | 'skipped';
   failure: RunFailure | null;
   rulings?: readonly string[];
+}
+
+export interface OriginalRun extends OriginalVerdict {
+  virtualMs: number;
+  events: number;
+  /** Never empty. Of a run that has reached a real limit it tells only which one, and the two counts are 0. */
+  digest: string;
+  /**
+   * Present if the real clock has decided the run: the reason as a clause, such as "the test started the program sh".
+   * The digest then depends only on the status.
+   */
+  realClock?: string | undefined;
+  /** The end of the output. */
+  prints: Print[];
+  end: BinaryEnd;
 }
 
 interface Judged {

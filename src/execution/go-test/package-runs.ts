@@ -3,7 +3,7 @@
 import { known } from '../../base/assert.ts';
 import type { Originals } from '../../submission/go/go-test/originals.ts';
 import type { Companions } from '../../testkit/lab-test/original.ts';
-import type { OriginalRun } from './original-run.ts';
+import type { OriginalRun } from './judge-original.ts';
 import type { OriginalRequest, OriginalRunner } from './original-runner.ts';
 
 interface PackageRun {

@@ -3,9 +3,8 @@ import { dirname } from 'node:path';
 import { realPathOf } from '../../submission/go/go-test/machine-files.ts';
 import type { Originals } from '../../submission/go/go-test/originals.ts';
 import { type Companions, functionOf, isSubtest } from '../../testkit/lab-test/original.ts';
-import { isCutOff } from './judge-original.ts';
+import { isCutOff, type OriginalRun } from './judge-original.ts';
 import type { BinaryEnd, TestEnd, Together } from './messages.ts';
-import type { OriginalRun } from './original-run.ts';
 import { PackageBudget } from './package-budget.ts';
 
 /** The ways to start a package's test binary as plain Go. */

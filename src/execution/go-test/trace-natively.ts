@@ -6,8 +6,8 @@ import { wrongResultIn } from '../../testkit/key-value/wrong-result.ts';
 import { endOfHangWindow } from '../../testkit/lab-test/hang-window.ts';
 import { clientOperations } from '../../testkit/lab-test/observations/queries.ts';
 import type { RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
+import type { OriginalRun } from './judge-original.ts';
 import type { BinaryRun } from './messages.ts';
-import type { OriginalRun } from './original-run.ts';
 
 /** Makes the run once, with a build and a kind of record, and perhaps only up to a virtual time. */
 export type RunOnce = (build: Originals, changes: Pick<BinaryRun, 'records' | 'trial'>) => Promise<OriginalRun>;

@@ -1,6 +1,7 @@
-import { isAsleep, type Usage, usageOf } from '../../../sandbox/process-tree.ts';
+import { availableParallelism } from 'node:os';
+import { isAsleep, type ThreadTime, threadTimes, type Usage, usageOf } from '../../../sandbox/process-tree.ts';
+import type { CoreWait } from '../core-waits.ts';
 import { type BinaryEnd, type BinaryRun, CAPACITY } from '../messages.ts';
-import { CoreWatch } from './core-watch.ts';
 import type { HeardRun } from './heard-run.ts';
 import type { Report } from './protocol.ts';
 import type { RunFolder } from './run-folder.ts';
@@ -103,5 +104,26 @@ export class RunWatch {
     if (this.#cpuMs - this.#progressAtCpuMs > STUCK_CPU_MS)
       heard.restart ??= { realClock: `code outside the module ran for ${STUCK_CPU_MS / 1_000} s without a pause` };
     return heard.restart !== undefined;
+  }
+}
+
+/** Measures how long other programs keep a run's threads from the cores. */
+class CoreWatch {
+  readonly #cores = availableParallelism();
+  #threads: ReadonlyMap<string, ThreadTime> = new Map();
+  #atMs = performance.now();
+
+  /** The wait since the last look. */
+  look(pid: number): CoreWait {
+    const threads = threadTimes(pid);
+    const spanMs = performance.now() - this.#atMs;
+    const sumOf = (key: keyof ThreadTime): number =>
+      [...threads].reduce((sum, [id, time]) => sum + time[key] - (this.#threads.get(id)?.[key] ?? 0), 0);
+    const ranMs = sumOf('ranMs');
+    // Threads that wait for each other would do so on an idle machine, too. So code cannot spin its way out of a verdict.
+    const idealMs = Math.min(ranMs + sumOf('queuedMs'), this.#cores * spanMs);
+    this.#threads = threads;
+    this.#atMs += spanMs;
+    return { spanMs, waitMs: Math.max(0, idealMs - ranMs) / Math.max(1, idealMs / spanMs) };
   }
 }
