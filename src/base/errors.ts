@@ -13,7 +13,7 @@ export interface ErrorPlace {
 
 export interface LabsErrorOptions {
   /** Advice on how to solve the problem. */
-  hint?: string;
+  hint?: string | undefined;
   /** Exit code of the program; {@link EXIT.usage} (bad input) by default. */
   exitCode?: number;
   cause?: unknown;
@@ -38,6 +38,11 @@ export class LabsError extends Error {
     this.exitCode = options.exitCode ?? EXIT.usage;
     this.places = options.places ?? [];
   }
+}
+
+/** Tells whether something is a {@link LabsError} with one of these codes. */
+export function isLabsError(error: unknown, ...codes: readonly string[]): error is LabsError {
+  return error instanceof LabsError && codes.includes(error.code);
 }
 
 /** The result of some work, or the user's error with which it has ended. */

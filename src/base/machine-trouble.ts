@@ -1,11 +1,12 @@
 import { spawnSync } from 'node:child_process';
 import { accessSync, constants, existsSync, readFileSync, statfsSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, relative, resolve, sep } from 'node:path';
+import { dirname, relative, resolve } from 'node:path';
 import { cacheHome } from './cache-home.ts';
 import { childEnvironment } from './child-environment.ts';
 import { LabsError } from './errors.ts';
 import { EXIT } from './exit-code.ts';
+import { isOutside } from './is-outside.ts';
 import { orElse } from './or-else.ts';
 
 /** The message of a shortage and its remedy, as they cross to another process. */
@@ -87,7 +88,8 @@ export function troubleIn(lastWords: string): MachineTrouble | undefined {
  * often without a word. Undefined if there is no such limit, or /proc does not tell.
  */
 export function scarceAddresses(): Trouble | undefined {
-  const bytes = addressLimit();
+  const limits = orElse(() => readFileSync('/proc/self/limits', 'utf8'), '');
+  const bytes = /^Max address space +(\d+)/m.exec(limits)?.[1];
   if (bytes === undefined) return undefined;
   return ofResources(
     `labs is short of memory: \`ulimit -v\` limits its address space to ${(Number(bytes) / 1e9).toFixed(1)} GB`,
@@ -109,10 +111,6 @@ export function lacksProcesses(): boolean {
   const pipeline = Array(PROBED_PROCESSES).fill('sleep 0.1').join(' | ');
   const { error, stderr } = spawnSync('sh', ['-c', pipeline], { encoding: 'utf8', env: childEnvironment() });
   return error === undefined ? /fork/i.test(stderr) : (error as NodeJS.ErrnoException).code === 'EAGAIN';
-}
-
-function addressLimit(): string | undefined {
-  return orElse(() => /^Max address space +(\d+)/m.exec(readFileSync('/proc/self/limits', 'utf8'))?.[1], undefined);
 }
 
 function troubleOf(error: NodeJS.ErrnoException & { dest?: string }): Trouble | undefined {
@@ -170,7 +168,7 @@ function ofMemory(): Trouble {
 function ofDisk(reason: string, path: string | undefined, remedy?: string): Trouble {
   const folder = path === undefined ? fullestFolder() : folderOf(String(path));
   const alternative =
-    folder === undefined || isIn(cacheHome(), folder)
+    folder === undefined || !isOutside(cacheHome(), folder)
       ? ' (`labs cache --clear` empties the cache)'
       : isTemporary(folder)
         ? ', or set TMPDIR to a folder on another disk'
@@ -225,8 +223,4 @@ function folderOf(path: string): string {
 /** True for the folder for temporary files, and for what labs makes in it. */
 function isTemporary(path: string): boolean {
   return /^($|labs-)/.test(relative(tmpdir(), path));
-}
-
-function isIn(folder: string, path: string): boolean {
-  return (resolve(path) + sep).startsWith(resolve(folder) + sep);
 }

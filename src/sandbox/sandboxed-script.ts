@@ -32,7 +32,7 @@ const REAL_MS = 90_000;
 /** The outcome of a script's work, as it crosses to another process. */
 export type Answer =
   | { result: unknown }
-  | { refusal: { code: string; message: string; hint?: string; places: readonly ErrorPlace[] } }
+  | { refusal: { code: string; message: string; hint?: string | undefined; places: readonly ErrorPlace[] } }
   | { error: string; trouble?: Trouble | undefined };
 
 /**
@@ -83,10 +83,8 @@ export function resultOf(answer: Answer): unknown {
   if ('error' in answer) throw answer.trouble ? new MachineTrouble(answer.trouble) : new Error(answer.error);
   if (!('refusal' in answer)) return answer.result;
   const { code, message, hint, places } = answer.refusal;
-  throw new LabsError(code, message, {
-    ...(hint !== undefined && { hint }),
-    places: Array.isArray(places) ? places.slice(0, PLACES_MAX).filter(isPlace) : [],
-  });
+  const checked = Array.isArray(places) ? places.slice(0, PLACES_MAX).filter(isPlace) : [];
+  throw new LabsError(code, message, { hint, places: checked });
 }
 
 function isPlace(value: Partial<ErrorPlace> | null): boolean {
@@ -127,5 +125,5 @@ function refusalOf(error: unknown): Answer {
   if (trouble !== undefined || !(error instanceof LabsError))
     return { error: error instanceof Error ? (error.stack ?? error.message) : String(error), trouble };
   const { code, message, hint, places } = error;
-  return { refusal: { code, message, places, ...(hint === undefined ? {} : { hint }) } };
+  return { refusal: { code, message, places, hint } };
 }

@@ -15,7 +15,7 @@ export function errorAtHome({ code, message, hint, exitCode, places }: LabsError
     message,
   );
   return new LabsError(code, placed.replaceAll(top + sep, '').replaceAll(shownPath(top) + sep, ''), {
-    ...(hint !== undefined && { hint }),
+    hint,
     exitCode,
     places: places.map((place) => ({ ...place, file: home(place.file) })),
   });

@@ -9,21 +9,18 @@ const CODES: Readonly<Record<ProgramFault, string>> = {
   limit: 'build-limit',
 };
 
-/** Advice on code that uses up a compiler's memory or time. */
-export const BREAKS_COMPILERS =
-  'look for code that nobody writes by hand: huge arrays or constants, types within types, thousands of nested brackets';
+/** For each tool, the code that uses up its memory or time. */
+const TOOLS = {
+  bundler: { verb: 'build', tooMuch: 'thousands of nested brackets, one endless expression, much data' },
+  compiler: { verb: 'compile', tooMuch: 'huge arrays or constants, types within types, thousands of nested brackets' },
+} as const;
 
 const NO_ROOM = 'this machine is short of processes, memory, disk space or time: make room, or use fewer --jobs';
 
-/**
- * The error of a build whose bundler or compiler did not come to its end.
- *
- * @param advice for code that makes this tool reach its limits.
- */
+/** The error of a build whose bundler or compiler did not come to its end. */
 export function unfinishedBuild(
-  tool: 'bundler' | 'compiler',
+  tool: keyof typeof TOOLS,
   { fault, message, cause }: Pick<ProgramFailed, 'fault' | 'message' | 'cause'>,
-  advice: string,
 ): LabsError {
   const trouble = machineTrouble(cause) ?? (fault === 'limit' ? scarcity() : undefined);
   if (trouble !== undefined) {
@@ -33,7 +30,8 @@ export function unfinishedBuild(
       exitCode: trouble.exitCode,
     });
   }
-  const verb = tool === 'bundler' ? 'build' : 'compile';
+  const { verb, tooMuch } = TOOLS[tool];
+  const advice = `look for code that nobody writes by hand: ${tooMuch}`;
   const [outcome, hint] = fault === 'limit' ? [`does not ${verb}`, advice] : ['was not built', NO_ROOM];
   return new LabsError(CODES[fault], `the submission ${outcome}: the ${tool} ${message}`, { hint });
 }

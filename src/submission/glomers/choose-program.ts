@@ -1,7 +1,7 @@
 import { dirname, relative, sep } from 'node:path';
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
-import { firstNames } from '../../base/first-names.ts';
+import { listNames } from '../../base/first-names.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import type { WorkloadName } from '../../labs/glomers/workloads/registry.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
@@ -111,11 +111,9 @@ export function chooseProgram(entry: LabEntry, programs: readonly Program[], fol
   if (first !== undefined && candidates.length === 1) return first;
   const { workload, challenge } = known(entry.standalone, 'workload of a program');
   const what = challenge === undefined ? `the workload ${workload}` : `challenge ${challenge} (${workload})`;
-  const names = firstNames(
-    candidates.map(({ path }) => relative(folder, path) || '.'),
-    8,
-  );
-  const problem = first === undefined ? `no program for ${what}` : `several programs for ${what}: ${names.join(', ')}`;
+  const names = candidates.map(({ path }) => relative(folder, path) || '.');
+  const problem =
+    first === undefined ? `no program for ${what}` : `several programs for ${what}: ${listNames(names, 8)}`;
   throw new LabsError('no-entry', `${shownPath(folder)} has ${problem}`, {
     hint: `name its main file in Go, JavaScript or TypeScript: --submission FILE, or "entries": { "${entry.name}": "FILE" } in grading.config.json`,
   });

@@ -5,7 +5,7 @@ import { isOutside } from '../../base/is-outside.ts';
 import { troubleIn } from '../../base/machine-trouble.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { orNothing } from '../or-nothing.ts';
-import { BREAKS_COMPILERS, unfinishedBuild } from '../unfinished-build.ts';
+import { unfinishedBuild } from '../unfinished-build.ts';
 import { howToGetGo, minorVersion, unsupportedGo } from './go-versions.ts';
 import { isIn } from './module-file.ts';
 import { ownName } from './overlay.ts';
@@ -157,7 +157,7 @@ export function explainBuildError(build: FailedBuild): LabsError {
   if (exhausted !== undefined) return exhausted;
   const end = /^fatal error: .*|\bsignal: .*/m.exec(output)?.[0];
   if (end !== undefined)
-    return unfinishedBuild('compiler', { fault: 'limit', message: `ended with the error '${end}'` }, BREAKS_COMPILERS);
+    return unfinishedBuild('compiler', { fault: 'limit', message: `ended with the error '${end}'` });
   const mismatch = toolchainMismatch(build, lines);
   if (mismatch !== undefined) return mismatch;
   const [, one, other] = /found packages (\S+ \(\S+\)) and (\S+ \(\S+\))/.exec(output) ?? [];

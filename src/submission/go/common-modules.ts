@@ -1,16 +1,15 @@
-import { execFile } from 'node:child_process';
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { promisify } from 'node:util';
 import { LabsError } from '../../base/errors.ts';
 import { addToCachedFolder, openCachedFolder } from '../cache.ts';
 import { readSource } from '../glomers/find-programs.ts';
 import { directivesIn } from '../glomers/go-module.ts';
+import { callGo } from './call-go.ts';
 import { type GoTarget, staffOf } from './go-target.ts';
 import { minorVersion } from './go-versions.ts';
 import { type Toolchain, withoutAddresses } from './toolchain.ts';
+import { inWorkFolder } from './work-folder.ts';
 
 /** Modules that `labs` downloads by itself (docs/reference/go.md). A submission cannot make it ask for any other. */
 const COMMON = new Set([
@@ -85,35 +84,23 @@ export async function fetchCommonModules(target: GoTarget, toolchain: Toolchain)
   ];
   const { environment, proxies } = toolchain;
   const sources = { GOPROXY: [pathToFileURL(commonModulesFolder()).href, ...proxies].join(), GONOPROXY: 'none' };
-  const cwd = mkdtempSync(join(tmpdir(), 'labs-go-'));
-  const env = { ...process.env, ...environment, ...sources, GOMODCACHE: join(cwd, '_modules') };
-  const go = (verb: readonly string[], names: readonly string[]) =>
-    promisify(execFile)('go', [...verb, '-modcacherw', ...new Set(names)], { cwd, env, timeout: DOWNLOAD_MS });
-  try {
+  return inWorkFolder(async (cwd) => {
+    const env = { ...process.env, ...environment, ...sources, GOMODCACHE: join(cwd, '_modules') };
+    const go = async (verb: readonly string[], nameOf: (module: (typeof versions)[number]) => string) => {
+      const args = [...verb, '-modcacherw', ...new Set(versions.map(nameOf))];
+      const { stderr, error } = await callGo(args, { cwd, env, timeout: DOWNLOAD_MS });
+      if (error === null) return;
+      const said = withoutAddresses(stderr.trim() || 'the proxy does not answer');
+      throw new LabsError('no-download', `a module that go.mod requires cannot be downloaded:\n${said}`, {
+        hint: 'check its version, the network and GOPROXY; after `go mod vendor -e` a submission needs no download',
+        cause: error,
+      });
+    };
     writeFileSync(join(cwd, 'go.mod'), `${lines.join('\n')}\n`);
-    await go(
-      ['mod', 'download'],
-      versions.map(({ name, version }) => `${name}@${version}`),
-    );
+    await go(['mod', 'download'], ({ name, version }) => `${name}@${version}`);
     // An older go.mod does not name what its modules need.
-    await go(
-      ['list', '-mod=mod', '-e', '-deps'],
-      versions.map(({ name }) => name),
-    );
+    await go(['list', '-mod=mod', '-e', '-deps'], ({ name }) => name);
     addToCachedFolder(DOWNLOADS, join(env.GOMODCACHE, 'cache', 'download'));
     return true;
-  } catch (cause) {
-    if (!Object.hasOwn(cause as Error, 'stderr')) throw cause;
-    const said = (cause as { stderr?: string }).stderr?.trim() || 'the proxy does not answer';
-    throw new LabsError(
-      'no-download',
-      `a module that go.mod requires cannot be downloaded:\n${withoutAddresses(said)}`,
-      {
-        hint: 'check its version, the network and GOPROXY; after `go mod vendor -e` a submission needs no download',
-        cause,
-      },
-    );
-  } finally {
-    rmSync(cwd, { recursive: true, force: true });
-  }
+  });
 }

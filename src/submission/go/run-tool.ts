@@ -13,7 +13,7 @@ import { JS_GLOBAL } from '../../harness/nodes/go/js-global.ts';
 import { type JsTable, type JsValue, JsValues, table } from '../../harness/nodes/go/js-values.ts';
 import { compileModule, type WasmModule } from '../../harness/nodes/go/web-assembly.ts';
 import { readCached } from '../cache.ts';
-import { BREAKS_COMPILERS, unfinishedBuild } from '../unfinished-build.ts';
+import { unfinishedBuild } from '../unfinished-build.ts';
 import { isTested, unsupportedGo } from './go-versions.ts';
 import { FEW_THREADS, folderForPrograms, type Toolchain } from './toolchain.ts';
 import { inWorkFolderSync } from './work-folder.ts';
@@ -102,11 +102,7 @@ function runInProcess({ path, toolchain, root, request, substitutes }: ToolRun):
 function toolFailure(output: string, toolchain: Toolchain): Error {
   const limit = /Maximum call stack size exceeded|stack overflow|out of memory|SIGXCPU/.exec(output)?.[0];
   if (limit !== undefined)
-    return unfinishedBuild(
-      'compiler',
-      { fault: 'limit', message: `ended with the error '${limit}'` },
-      BREAKS_COMPILERS,
-    );
+    return unfinishedBuild('compiler', { fault: 'limit', message: `ended with the error '${limit}'` });
   const reason = ['the tool that prepares the files fails:', ...output.trim().split('\n').slice(0, LINES_MAX)].join(
     '\n',
   );

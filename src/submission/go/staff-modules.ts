@@ -1,10 +1,8 @@
 /** The third-party modules of a handout. The staff's `go.mod` is trusted, so they are downloaded outside the sandbox. */
 
-import { execFile } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { promisify } from 'node:util';
 import { filesBelow } from '../../base/files-below.ts';
 import { realPath } from '../../base/real-path.ts';
 import { digestOf, writableFolder } from '../cache.ts';
@@ -12,6 +10,7 @@ import { readSource } from '../glomers/find-programs.ts';
 import { directivesIn, folderWith, localModules } from '../glomers/go-module.ts';
 import { GROUPS, markUsed } from '../prune-cache.ts';
 import { exhaustedMachine } from './build-error.ts';
+import { callGo } from './call-go.ts';
 import { commonModulesFolder } from './common-modules.ts';
 import type { OriginalsTarget, StaffModules } from './go-target.ts';
 import { readModuleFile, writeModuleFile } from './module-file.ts';
@@ -59,12 +58,8 @@ export async function staffModules(
   markUsed(cache, dirname(cache));
   const work = downloads.get(cache) ?? download(targetOf(root, local), cache, join(top, CARRIED_MODULES));
   downloads.set(cache, work);
-  try {
-    return { root, localModules: local, cache, paths, complaint: await work };
-  } catch (error) {
-    downloads.delete(cache);
-    throw error;
-  }
+  work.catch(() => downloads.delete(cache));
+  return { root, localModules: local, cache, paths, complaint: await work };
 }
 
 /**
@@ -101,21 +96,16 @@ async function download(target: OriginalsTarget, cache: string, carried: string)
     const file = writeModuleFile(work, target, readModuleFile(target, toolchain, work), []);
     const folders = [carried, commonModulesFolder()].map((folder) => pathToFileURL(folder).href);
     const sources = { GOPROXY: [...folders, ...toolchain.proxies].join(), GONOPROXY: 'none', GOMODCACHE: cache };
-    const options = {
-      cwd: target.root,
-      env: { ...process.env, ...toolchain.environment, ...sources },
-      timeout: DOWNLOAD_MS,
+    const env = { ...process.env, ...toolchain.environment, ...sources };
+    const complaintOf = async (verb: string) => {
+      const args = ['mod', verb, '-modcacherw', `-modfile=${file}`];
+      const { stderr, error } = await callGo(args, { cwd: target.root, env, timeout: DOWNLOAD_MS });
+      if (error === null) return undefined;
+      const said = stderr.replaceAll(/^go: downloading .*\n/gm, '').trim() || 'the proxy does not answer';
+      const trouble = exhaustedMachine(said);
+      if (trouble !== undefined) throw trouble;
+      return withoutAddresses(said).split('\n').slice(0, LINES_MAX).join('\n');
     };
-    const complaintOf = (verb: string) =>
-      promisify(execFile)('go', ['mod', verb, '-modcacherw', `-modfile=${file}`], options).then(
-        () => undefined,
-        ({ stderr }: { stderr?: string }) => {
-          const said = stderr?.replaceAll(/^go: downloading .*\n/gm, '').trim() || 'the proxy does not answer';
-          const trouble = exhaustedMachine(said);
-          if (trouble !== undefined) throw trouble;
-          return withoutAddresses(said).split('\n').slice(0, LINES_MAX).join('\n');
-        },
-      );
     const isNew = !existsSync(join(cache, 'cache'));
     const complaint = await complaintOf('download');
     const doubt = isNew ? undefined : await complaintOf('verify');

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join, posix, relative, sep } from 'node:path';
-import { type ErrorPlace, LabsError } from '../../base/errors.ts';
-import { firstNames } from '../../base/first-names.ts';
+import { type ErrorPlace, isLabsError, LabsError } from '../../base/errors.ts';
+import { listNames } from '../../base/first-names.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { headOf } from '../../config/handout/compiled-files.ts';
 import { type Files, type LaidOver, starterOf } from './lay-over.ts';
@@ -20,7 +20,6 @@ interface Doubt {
 const DOUBTFUL = ['build-error', 'build-limit', 'bad-go-mod', 'other-module-name'];
 /** Each try is a build. */
 const SINGLE_FILES_MAX = 4;
-const TOLD_MAX = 5;
 
 /** The words of Go's parser and compiler for errors that no other file can cause or mend. */
 const ON_ITS_OWN =
@@ -44,7 +43,7 @@ export async function proveBuildError(error: LabsError, copy: LaidOver, rebuild:
     const top = copy.topWith(others);
     const left = await errorOf(rebuild, top);
     if (left === undefined) {
-      const conditions = doubts.map(({ files, words }) => words(firstNames([...files.keys()], TOLD_MAX).join(', ')));
+      const conditions = doubts.map(({ files, words }) => words(listNames([...files.keys()])));
       return unproved(`the code compiles only ${conditions.join(', and ')}`, error);
     }
     const isApart = (place: ErrorPlace) => !others.has(pathOf(place, { top })) && !OF_CLASH.test(place.text ?? '');
@@ -104,7 +103,7 @@ async function errorOf(rebuild: Rebuild, top: string): Promise<LabsError | undef
     await rebuild(top);
     return undefined;
   } catch (error) {
-    if (error instanceof LabsError && [...DOUBTFUL, 'not-simulated'].includes(error.code)) return error;
+    if (isLabsError(error, ...DOUBTFUL, 'not-simulated')) return error;
     throw error;
   }
 }
@@ -113,7 +112,7 @@ async function errorOf(rebuild: Rebuild, top: string): Promise<LabsError | undef
 function movedError({ code, message, hint, places }: LabsError, from: string, to: string): LabsError {
   const text = message.replaceAll(shownPath(from), () => shownPath(to)).replaceAll(from, () => to);
   return new LabsError(code, text, {
-    ...(hint !== undefined && { hint }),
+    hint,
     places: places.map((place) => ({ ...place, file: join(to, relative(from, place.file)) })),
   });
 }

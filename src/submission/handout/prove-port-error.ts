@@ -1,5 +1,5 @@
 import { join, relative } from 'node:path';
-import { LabsError } from '../../base/errors.ts';
+import { isLabsError, LabsError } from '../../base/errors.ts';
 import type { LabTree } from '../go/go-target.ts';
 import type { OriginalsRequest } from '../go/go-test/originals.ts';
 import { Originals } from '../go/go-test/originals.ts';
@@ -20,7 +20,7 @@ const OF_COMPILER = ['build-error', 'missing-function'];
  * The student may also have changed those tests, so they earn no points, and a person has to look.
  */
 export async function provePortError(error: unknown, build: PortBuild): Promise<unknown> {
-  if (!(error instanceof LabsError && OF_COMPILER.includes(error.code) && (await ownTestsCompile(build)))) return error;
+  if (!(isLabsError(error, ...OF_COMPILER) && (await ownTestsCompile(build)))) return error;
   return new LabsError(
     'unproved-build-error',
     `the code compiles with its own tests, but not with ours\n${error.message}`,

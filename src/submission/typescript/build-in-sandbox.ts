@@ -7,7 +7,7 @@ import type { Mount, Sandbox } from '../../sandbox/sandbox.ts';
 import { askScript } from '../../sandbox/sandboxed-script.ts';
 import { unfinishedBuild } from '../unfinished-build.ts';
 import type { BuildRequest } from './build.ts';
-import { BREAKS_BUNDLERS, type BuiltBundle } from './bundle.ts';
+import type { BuiltBundle } from './bundle.ts';
 import { bundlerPath } from './bundler-path.ts';
 import { foldersAbove } from './folders-above.ts';
 import { OUR_PACKAGES } from './npm-packages.ts';
@@ -39,12 +39,9 @@ export async function buildInSandbox(request: BuildRequest, sandbox: Sandbox): P
     environment: { ESBUILD_BINARY_PATH: bundler },
     answerBytes: ANSWER_BYTES_MAX,
   };
-  try {
-    return await askScript(sandbox, script, request, bundleSchema);
-  } catch (error) {
-    if (!(error instanceof ProgramFailed)) throw error;
-    throw unfinishedBuild('bundler', error, BREAKS_BUNDLERS);
-  }
+  return askScript(sandbox, script, request, bundleSchema).catch((error: unknown) => {
+    throw error instanceof ProgramFailed ? unfinishedBuild('bundler', error) : error;
+  });
 }
 
 /** Everything that a build may see: the folders with code, and the course's packages in grading, or else those above. */

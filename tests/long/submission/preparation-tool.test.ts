@@ -25,7 +25,8 @@ function moduleWith(files: Record<string, string>): string {
 /** The student's files that are prepared for Raft's lab → what the compiler reads. */
 async function preparedIn(folder: string): Promise<Record<string, Buffer>> {
   const [target, toolchain] = [known(findLabTree(folder), 'hand-out'), findToolchain()];
-  const request = { target, toolchain, entry: 'raft', module: '6.824', extras: [], workFolder: folderWith({}) };
+  const module = { prefix: '6.824', language: '1.16', unreachable: [] };
+  const request = { target, toolchain, entry: 'raft', module, extras: [], workFolder: folderWith({}) };
   const { replace } = makeOverlay({ ...request, preparationTool: await preparationTool(toolchain, false) });
   const own = Object.entries(replace).filter(
     ([path]) => path.startsWith(target.root) && !/labs_[\w-]+\.go$/.test(path),

@@ -1,12 +1,11 @@
 /** The steps that a graded build of a hand-out's own tests adds to `compileGo`. They run in its sandbox. */
 
-import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { promisify } from 'node:util';
 import { type ErrorPlace, LabsError } from '../../../base/errors.ts';
 import { shownPath } from '../../../base/shown-path.ts';
 import { exhaustedMachine } from '../build-error.ts';
+import { callGo } from '../call-go.ts';
 import { needsVet, type OriginalsTarget } from '../go-target.ts';
 import type { Toolchain } from '../toolchain.ts';
 import { goList, listModule, SYSTEMS } from './go-list.ts';
@@ -107,15 +106,10 @@ function tagsOf({ isRace, machine }: OriginalsTarget): string {
 /** The error output of a `go` command for Linux; undefined if it succeeds. */
 async function complaintOf(build: PlainBuild, command: readonly string[]): Promise<string | undefined> {
   const { target, flags, env } = build;
-  const options = { cwd: target.root, env: { ...env, ...systemOf(target) }, maxBuffer: Number.POSITIVE_INFINITY };
-  try {
-    await promisify(execFile)('go', [...command, ...flags, `./${target.main}`], options);
-    return undefined;
-  } catch (error) {
-    const { code, stderr = '' } = error as { code?: string | number | null; stderr?: string };
-    // The code is a name if Go has not started, and else its exit code.
-    const trouble = typeof code === 'string' ? error : exhaustedMachine(stderr);
-    if (trouble !== undefined) throw trouble;
-    return stderr;
-  }
+  const options = { cwd: target.root, env: { ...env, ...systemOf(target) } };
+  const { stderr, error } = await callGo([...command, ...flags, `./${target.main}`], options);
+  if (error === null) return undefined;
+  const trouble = typeof error.code === 'string' ? error : exhaustedMachine(stderr);
+  if (trouble !== undefined) throw trouble;
+  return stderr;
 }

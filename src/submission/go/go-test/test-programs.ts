@@ -14,43 +14,35 @@ export interface ProgramSource {
   binary: 'program' | 'plugin';
 }
 
+/** @param path a real one; undefined for a path outside the module. */
+export type FindProgram = (path: string | undefined) => Promise<FoundProgram>;
+
 /** The programs that tests start. Each is built once, from the source beside its path: `main/raft1d.go` for `main/raft1d`. */
-export class TestPrograms {
-  readonly #root: string;
-  readonly #machine: MachineName;
-  readonly #build: (source: ProgramSource) => Promise<{ codePath: string }>;
-  readonly #bySource = new Map<string, Promise<{ codePath: string }>>();
-
-  constructor(root: string, machine: MachineName, build: (source: ProgramSource) => Promise<{ codePath: string }>) {
-    this.#root = root;
-    this.#machine = machine;
-    this.#build = build;
-  }
-
-  /** @param path a real one; undefined for a path outside the module. */
-  async find(path: string | undefined): Promise<FoundProgram> {
-    const isPlugin = this.#machine === 'native' && path?.endsWith('.so') === true;
+export function testPrograms(
+  root: string,
+  machine: MachineName,
+  build: (source: ProgramSource) => Promise<{ codePath: string }>,
+): FindProgram {
+  const bySource = new Map<string, Promise<{ codePath: string }>>();
+  return async (path) => {
+    const isPlugin = machine === 'native' && path?.endsWith('.so') === true;
     const stem = isPlugin ? path.slice(0, -'.so'.length) : path;
     const source = (
-      stem === undefined || (this.#machine === 'native' && isScript(stem)) ? [] : [`${stem}.go`, stem, dirname(stem)]
+      stem === undefined || (machine === 'native' && isScript(stem)) ? [] : [`${stem}.go`, stem, dirname(stem)]
     )
-      .filter((each) => !isOutside(this.#root, each))
+      .filter((each) => !isOutside(root, each))
       .find((each) => (isPlugin ? /^package main\b/m : GO_MAIN).test(textOf(each)));
     if (source === undefined)
       return { refusal: 'labs go test starts only Go programs whose source is in this module, beside their path' };
-    if (this.#machine === 'wasm' && /^(import)?\s*"plugin"/m.test(textOf(source)))
+    if (machine === 'wasm' && /^(import)?\s*"plugin"/m.test(textOf(source)))
       return { refusal: 'labs go test cannot load plugins; for MapReduce, run `labs test mapreduce`' };
+    const binary = isPlugin ? 'plugin' : 'program';
+    // Two first plugins at a time would each compile Go's library.
     const built =
-      this.#bySource.get(source) ?? this.#buildNext({ path: source, binary: isPlugin ? 'plugin' : 'program' });
-    this.#bySource.set(source, built);
+      bySource.get(source) ?? Promise.allSettled(bySource.values()).then(() => build({ path: source, binary }));
+    bySource.set(source, built);
     return { codePath: (await built).codePath };
-  }
-
-  /** Two first plugins at a time would each compile Go's library. */
-  async #buildNext(source: ProgramSource): Promise<{ codePath: string }> {
-    await Promise.allSettled([...this.#bySource.values()]);
-    return this.#build(source);
-  }
+  };
 }
 
 /** A script may lie beside a program's source. */

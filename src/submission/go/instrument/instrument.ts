@@ -17,7 +17,7 @@ import {
 } from '../../../harness/nodes/go/hooks/hooks.ts';
 import { CALLED, CALLED_BITS, SIGNAL } from '../../../harness/nodes/go/races/signals.ts';
 import { mapSections, Reader, SECTION, Writer } from '../../../harness/nodes/go/wasm-format.ts';
-import { OP } from '../rewrite/wasm-instructions.ts';
+import { extend, OP, writeConstant } from '../rewrite/wasm-instructions.ts';
 import { FunctionCode, type HookPlan, type Insertion, type ModuleCode } from './function-code.ts';
 import { STACK_GLOBAL } from './memory-uses.ts';
 import { readFunctions } from './module-functions.ts';
@@ -46,25 +46,21 @@ export function instrument(
   const { callees, imported, types } = readFunctions(file);
   return mapSections(file, (id, content, addBefore) => {
     if (id === SECTION.custom) return undefined;
-    const [reader, out] = [new Reader(content, 0), new Writer(2 * content.length)];
-    const count = reader.number();
-    const append = (added: number) => {
-      out.number(count + added);
-      out.copy(content, reader.at);
-    };
+    const out = new Writer(2 * content.length);
     if (id === SECTION.type) {
-      append(2);
+      extend(out, content, 2);
       out.copy(Buffer.from([...LISTENER_TYPE, ...GATE_TYPE]));
     } else if (id === SECTION.function) {
-      append(HOOKS.length);
+      extend(out, content, HOOKS.length);
       for (const _ of HOOKS) out.number(types + 1);
     } else if (id === SECTION.export) {
-      append(1);
+      extend(out, content, 1);
       out.text(TABLE_EXPORT);
       out.instruction(KIND_TABLE, 0);
     } else if (id === SECTION.code) {
-      out.number(count + HOOKS.length);
-      const bodies = Array.from({ length: count }, () => reader.take(reader.number()));
+      const reader = new Reader(content, 0);
+      const bodies = Array.from({ length: reader.number() }, () => reader.take(reader.number()));
+      out.number(bodies.length + HOOKS.length);
       const { files, ...facts } = writeCode(bodies, { module, listing, callees, imported }, out);
       for (const hook of HOOKS) out.sized(() => writeGate(hook, types, facts.codes, out));
       const names = sourceNames(new Map([...files].map((path) => [path, textOf(path)])));
@@ -103,8 +99,7 @@ function writeFunction(body: Uint8Array, insertions: readonly Insertion[], first
     out.copy(body, copied, at);
     copied = at;
     if (!hasValue) out.instruction(OP.i32Const, 0);
-    out.byte(OP.i32Const);
-    out.number(operand, true);
+    writeConstant(out, operand);
     out.instruction(OP.call, firstGate + HOOKS.indexOf(hook));
     if (!hasValue) out.byte(OP.drop);
   }
@@ -122,10 +117,6 @@ const [SIGNAL_AT, CALLER_AT] = [8, 42];
  */
 function writeGate(hook: Hook, type: number, codes: readonly Code[], out: Writer): void {
   const bytes = (...list: number[]) => out.copy(Buffer.from(list));
-  const constant = (value: number) => {
-    out.byte(OP.i32Const);
-    out.number(value, true);
-  };
   // No local variables.
   bytes(0, OP.i32Const, 0, OP.i32Load8Unsigned, 0);
   out.number(switchOf(hook));
@@ -133,19 +124,19 @@ function writeGate(hook: Hook, type: number, codes: readonly Code[], out: Writer
   if (hook === 'call') {
     // Most signals are about the maps of gob and labrpc. A read or a write for an unwatched function ends here.
     bytes(OP.block, NO_RESULT, OP.localGet, 1);
-    constant((1 << CALLED_BITS) - 1);
+    writeConstant(out, (1 << CALLED_BITS) - 1);
     bytes(AND, OP.i32Const, CALLED.signal, NOT_EQUAL, OP.brIf, 0);
     bytes(OP.globalGet, STACK_GLOBAL, LOAD_32, 0, SIGNAL_AT, OP.i32Const, 1, OR);
     bytes(OP.i32Const, SIGNAL.read | SIGNAL.write, NOT_EQUAL, OP.brIf, 0);
     bytes(OP.globalGet, STACK_GLOBAL, LOAD_16, 0, CALLER_AT);
-    constant(firstPcOf(0) >>> 16);
+    writeConstant(out, firstPcOf(0) >>> 16);
     out.byte(OP.i32Sub);
     out.instruction(OP.brTable, codes.length);
     out.copy(Uint8Array.from(codes, (code) => Number(code === CODE.other)));
     bytes(0, OP.end);
   }
   bytes(OP.localGet, 0, OP.globalGet, GOROUTINE_GLOBAL, OP.i32Wrap, OP.globalGet, STACK_GLOBAL, OP.localGet, 1);
-  constant(slotOf(hook));
+  writeConstant(out, slotOf(hook));
   out.instruction(OP.callIndirect, type);
   bytes(0, OP.end, OP.localGet, 0, OP.end);
 }

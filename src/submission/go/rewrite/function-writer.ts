@@ -1,7 +1,7 @@
 import { known } from '../../../base/assert.ts';
 import type { Writer } from '../../../harness/nodes/go/wasm-format.ts';
 import { type Branch, CALL, type GoFunction, returnAddressOf, skipsBarrier } from './go-function.ts';
-import { accessOf, has, numberAt, OP, skip } from './wasm-instructions.ts';
+import { accessOf, has, numberAt, OP, skip, writeConstant } from './wasm-instructions.ts';
 
 const NO_RESULT = 0x40;
 
@@ -130,7 +130,7 @@ export class FunctionWriter {
     out.instruction(OP.brIf, 0);
     this.#open(OP.block);
     out.instruction(OP.localGet, 0);
-    this.#constant(least);
+    writeConstant(out, least);
     out.byte(OP.i32Sub);
     out.instruction(OP.brTable, most - least);
     for (let value = least; value <= most; value++) {
@@ -201,13 +201,8 @@ export class FunctionWriter {
   }
 
   #aim(value: number): void {
-    this.#constant(value);
+    writeConstant(this.#out, value);
     this.#out.instruction(OP.localSet, 0);
-  }
-
-  #constant(value: number): void {
-    this.#out.byte(OP.i32Const);
-    this.#out.number(value, true);
   }
 
   #open(op: number): number {

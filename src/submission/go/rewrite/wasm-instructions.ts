@@ -1,3 +1,5 @@
+import { Reader, type Writer } from '../../../harness/nodes/go/wasm-format.ts';
+
 export const OP = {
   unreachable: 0x00,
   nop: 0x01,
@@ -117,4 +119,16 @@ export function numberAt(body: Uint8Array, at: number): number {
     if (byte < 0x80) break;
   }
   return value;
+}
+
+export function writeConstant(out: Writer, value: number, op: number = OP.i32Const): void {
+  out.byte(op);
+  out.number(value, true);
+}
+
+/** Copies a section that is a list, to which so many items will be added. */
+export function extend(out: Writer, content: Uint8Array, added: number): void {
+  const reader = new Reader(content, 0);
+  out.number(reader.number() + added);
+  out.copy(content, reader.at);
 }

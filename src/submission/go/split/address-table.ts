@@ -1,6 +1,6 @@
 import { firstPcOf } from '../../../harness/nodes/go/hooks/code-map.ts';
 import type { Writer } from '../../../harness/nodes/go/wasm-format.ts';
-import { OP } from '../rewrite/wasm-instructions.ts';
+import { OP, writeConstant } from '../rewrite/wasm-instructions.ts';
 
 /** The host writes the program's arguments below this address. */
 const ARGUMENTS_END = 12_288;
@@ -58,13 +58,11 @@ export class AddressTable {
       address = this.#end - 4 * this.#values.push(value);
       this.#ofFunction.set(value, address);
     }
-    if (address === undefined) {
-      out.byte(op);
-      out.number(value, true);
-      return;
+    if (address === undefined) writeConstant(out, value, op);
+    else {
+      out.instruction(OP.i32Const, 0);
+      out.instruction(op === OP.i64Const ? LOAD_32_AS_64 : LOAD_32, ALIGNED);
+      out.number(address);
     }
-    out.instruction(OP.i32Const, 0);
-    out.instruction(op === OP.i64Const ? LOAD_32_AS_64 : LOAD_32, ALIGNED);
-    out.number(address);
   }
 }

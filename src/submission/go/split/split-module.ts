@@ -7,7 +7,7 @@ import { next } from '../instrument/function-code.ts';
 import { nameInModule } from '../instrument/listing.ts';
 import type { ModuleFunctions } from '../instrument/module-functions.ts';
 import { skim } from '../rewrite/skim.ts';
-import { numberAt, OP } from '../rewrite/wasm-instructions.ts';
+import { extend, numberAt, OP, writeConstant } from '../rewrite/wasm-instructions.ts';
 import { AddressTable } from './address-table.ts';
 
 /** Our packages in the student's module that import none of the student's. */
@@ -213,18 +213,6 @@ class Halves {
       out.byte(OP.end);
     });
   }
-}
-
-/** Copies a section that is a list, to which so many items will be added. */
-function extend(out: Writer, content: Uint8Array, added: number): void {
-  const reader = new Reader(content, 0);
-  out.number(reader.number() + added);
-  out.copy(content, reader.at);
-}
-
-function writeConstant(out: Writer, value: number): void {
-  out.byte(OP.i32Const);
-  out.number(value, true);
 }
 
 /** Writes the head of a segment of the first table or memory. */

@@ -19,7 +19,7 @@ function buildWith(command: string[], realMs = 600_000): Promise<LabsError> {
   const sandbox = { hasBubblewrap: false, hasLimits: false, main: '', libraries: [] };
   const limits = { dataMb: 100, cpuS: 4, fileBytes: 0, openFiles: 64 };
   const program = { command, environment: {}, folder: '/', mounts: [], limits, realMs, outputBytes: 10 };
-  return runProgram(sandbox, program, '').catch((failed) => unfinishedBuild('bundler', failed, 'advice'));
+  return runProgram(sandbox, program, '').catch((failed) => unfinishedBuild('bundler', failed));
 }
 
 const shell = (script: string) => ['sh', '-c', script];
