@@ -29,7 +29,7 @@ describe.skipIf(!hasGo())('in the short runs of Go', () => {
       ],
     });
     expect(status).toBe('passed');
-    expect(findings).toMatchObject([{ reason: 'advice', message: expect.stringContaining('still blocked') }]);
+    expect(findings).toMatchObject([{ reason: 'advice', actual: expect.stringMatching(/called submit.* no answer/) }]);
   });
 
   test('a sharded store passes although its followers answer ErrWrongGroup, and its clerk then asks no other server', async () => {

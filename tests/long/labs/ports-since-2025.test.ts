@@ -76,11 +76,6 @@ describe('what the original does not check is a further check', () => {
       'a lock that is never released',
       [inFile('lock/lock.ts')('if (value !== me) return;', 'return;')],
     ],
-    [
-      '2/reliable-put',
-      'an empty value that is dropped',
-      [inFile('kvsrv/clerk.ts')('{ key, value, version }', "{ key, value: value || '?', version }")],
-    ],
     ['4C/speed', 'a log that is never trimmed', [server('    ...env,', '    ...env,\n    maxRaftState: -1,')]],
     [
       '5C/concurrent-reliable',
@@ -96,6 +91,12 @@ describe('what the original does not check is a further check', () => {
     expect((await asCourse(id, patches)).status).toBe('passed');
     const { failure } = await runReference(findTest(findCourse('2026'), id), patches);
     expect(failure?.isInEnding ?? failure?.isBeyondCourse).toBe(true);
+  });
+
+  test('an empty value that is dropped passes 2/reliable-put, and fails our test of odd texts', async () => {
+    const patches = [inFile('kvsrv/clerk.ts')('{ key, value, version }', "{ key, value: value || '?', version }")];
+    expect((await asCourse('2/reliable-put', patches)).status).toBe('passed');
+    expect((await runReference(findTest(findCourse('2026'), '2/odd-texts'), patches)).status).toBe('failed');
   });
 
   test('a group that serves nothing while a shard moves passes 5A/progress-join, and fails a short run', async () => {

@@ -66,8 +66,9 @@ test.each([
 ])('%s/search finds that %s', async (part, message, patch) => {
   let found: string | undefined;
   for (let seed = 1; seed <= SEEDS_MAX && found === undefined; seed++) {
-    const { status, failure } = await runReference(definedTest(`${part}/search`), [patch], {}, seed);
-    if (status === 'failed') found = failure?.message;
+    const { status, failure, findings } = await runReference(definedTest(`${part}/search`), [patch], {}, seed);
+    // A minor rule fails only the tests that are about it.
+    found = (status === 'failed' ? failure : findings?.find(({ reason }) => reason === 'minor'))?.message;
   }
   expect(found).toContain(message);
 });
