@@ -1,12 +1,10 @@
-import { firstNames } from '../base/first-names.ts';
+import { listNames } from '../base/first-names.ts';
 import { groupBy } from '../base/group-by.ts';
 import { showNumber } from '../base/show-number.ts';
 import { shownLine } from '../base/shown-text.ts';
 import type { ExplainingLimit } from '../testkit/lab-test/root-cause.ts';
 import type { Asides } from '../testkit/lab-test/test-run.ts';
 import type { ReportDocument } from './document.ts';
-
-const NAMES_MAX = 5;
 
 const SKIPS = { test: 'the test has skipped itself', subtest: 'a subtest was skipped' } as const;
 
@@ -28,8 +26,7 @@ export function asidesOf(run: Run): string[] {
     realClock && `the real clock decided the run, so it cannot be replayed: ${realClock}`,
     lack &&
       `the test used ${lack}, which the ${realClock ? 'sandbox' : 'WebAssembly machine'} lacks, so \`go test\` may give another result`,
-    unlistedTests &&
-      `the package has tests that labs has not listed, and does not run: ${firstNames(unlistedTests, NAMES_MAX).join(', ')}`,
+    unlistedTests && `the package has tests that labs has not listed, and does not run: ${listNames(unlistedTests)}`,
   ].flatMap((sentence) => (sentence ? shownLine(sentence, 400) : []));
   const leftOut = leftOutIn(run);
   const limit = leftOut?.rootCause?.leftOutAt;
@@ -49,10 +46,10 @@ export function leftOutNote(limit: ExplainingLimit, replay: string | undefined):
 }
 
 /** Each aside of some runs once, behind the tests that have it. */
-export function asideLines(runs: readonly (Run & { id: string })[], namesMax = NAMES_MAX): string[] {
+export function asideLines(runs: readonly (Run & { id: string })[], namesMax?: number): string[] {
   const all = runs.flatMap((run) => asidesOf(run).map((sentence) => ({ id: run.id, sentence })));
   return [...groupBy(all, ({ sentence }) => sentence)].map(
-    ([sentence, own]) => `${firstNames([...new Set(own.map(({ id }) => id))], namesMax).join(', ')}: ${sentence}`,
+    ([sentence, own]) => `${listNames([...new Set(own.map(({ id }) => id))], namesMax)}: ${sentence}`,
   );
 }
 

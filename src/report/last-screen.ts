@@ -56,7 +56,7 @@ function closingParagraphs(
   const points = [...skippedPointsText(outcomesOf(document)), ...otherPointsText(judge(document).tests)];
   return [
     optional(summaryHeading(parts, paint), 6),
-    ...verdictLines(parts, causes, { shown: causes[0] }).flatMap((line) => verdictParagraphs(line, paint)),
+    ...verdictLines(parts, causes, causes[0]).flatMap((line) => verdictParagraphs(line, paint)),
     ...(terminal?.rows === undefined ? [] : causesAbove(causes).map((line) => optional(`  ${line}`, 0))),
     blank(7),
     ...changes.map((line) => optional(line, 3)),

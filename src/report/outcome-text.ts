@@ -1,5 +1,4 @@
 import { isAbsolute, resolve, sep } from 'node:path';
-import { Chalk } from 'chalk';
 import { shownPath } from '../base/shown-path.ts';
 import { shownLine } from '../base/shown-text.ts';
 import { placesIn, type SourcePlace } from '../submission/stack-map.ts';
@@ -8,11 +7,10 @@ import type { FailureReport } from './document.ts';
 import type { ReportFacts } from './facts.ts';
 import { failureText } from './formats/list.ts';
 import { accountOf, accountText, STUB } from './losses.ts';
+import { PLAIN } from './quoted-code.ts';
 import { kindWord } from './test-line.ts';
 import { testName } from './test-name.ts';
 import type { TestOutcome } from './test-outcome.ts';
-
-const PLAIN = new Chalk({ level: 0 });
 
 /** The outcome of a test in one line. */
 export function outcomeLine(test: TestOutcome): string {

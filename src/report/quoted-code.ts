@@ -1,4 +1,4 @@
-import { Chalk } from 'chalk';
+import { Chalk, type ChalkInstance } from 'chalk';
 import { fitScreen, type Paragraph } from '../base/fit-screen.ts';
 import type { Excerpt } from '../testkit/lab-test/excerpt.ts';
 import type { FactTable, ProvedPlace } from '../testkit/lab-test/root-cause.ts';
@@ -7,7 +7,8 @@ import { type CodeParagraph, type ExcerptSetting, excerptParagraphs, LAST_START 
 
 /** Without a window, a view gets about the lines that a large one has room for. */
 const UNFITTED_ORDER_MAX = LAST_START + 1.5;
-const PLAIN = new Chalk({ level: 0 });
+/** Paints nothing. */
+export const PLAIN: ChalkInstance = new Chalk({ level: 0 });
 /** An autograder's page has about this much room beside the name of a row. */
 const PLAIN_COLUMNS = 100;
 

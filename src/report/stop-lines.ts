@@ -10,9 +10,11 @@ import { VERDICT_MARKS, type VerdictLine } from './verdict-lines.ts';
 
 const VERDICT_ROWS_MAX = 2;
 
-/** The things that only the command knows, for the last rows of its report. */
+/** The things that only the command knows, for the end of its report. */
 export interface Closing {
   terminal?: Terminal | undefined;
+  /** Sentences about the command. */
+  notes?: readonly string[];
   /** Lines about the changes since the last command. */
   changes?: readonly string[];
   next?: readonly NextStep[];

@@ -20,11 +20,6 @@ export const VERDICT_MARKS = { passed: '✓', failed: '✗', open: '–' } as co
 const DETAILS_MAX = 3;
 const MESSAGE_CHARS_MAX = 200;
 
-interface Quoting {
-  /** The error that stands above the verdict. Its message is not repeated. */
-  shown?: Cause | undefined;
-}
-
 type CourseTest = JudgedTest & { course: CourseVerdict };
 
 /** A verdict with the runs on which it rests. */
@@ -35,26 +30,23 @@ type Counted = Pick<JudgedTest, 'verdict' | 'runs' | 'isPending' | 'isCutShort'>
  * users' scenarios, they account for the tally. A tick is final: a line has none while runs are pending, or after an interruption.
  *
  * @param causes those of the whole report.
+ * @param shown the error that stands above the verdict. Its message is not repeated.
  */
-export function verdictLines(
-  parts: readonly PartReport[],
-  causes: readonly Cause[],
-  quoting: Quoting = {},
-): VerdictLine[] {
+export function verdictLines(parts: readonly PartReport[], causes: readonly Cause[], shown?: Cause): VerdictLine[] {
   const only = (isScenario: true | undefined): PartReport[] =>
     parts.map((part) => ({ ...part, tests: part.tests.filter((test) => test.isScenario === isScenario) }));
   const ofOurs = causes.filter(
     (cause) => cause.severity !== 'error' || cause.outcomes.some(({ shown }) => !shown.isScenario),
   );
   const lines = [
-    ...linesOf(only(undefined), ofOurs, quoting),
+    ...linesOf(only(undefined), ofOurs, shown),
     ...countLine('scenarios', judge({ parts: only(true) }).tests),
   ];
   const isInterrupted = parts.some(({ tests }) => tests.some(({ skipReason }) => skipReason === 'interrupted'));
   return lines.map((line) => (isInterrupted && line.state === 'passed' ? { ...line, state: 'open' } : line));
 }
 
-function linesOf(parts: readonly PartReport[], causes: readonly Cause[], quoting: Quoting): VerdictLine[] {
+function linesOf(parts: readonly PartReport[], causes: readonly Cause[], shown?: Cause): VerdictLine[] {
   const { tests } = judge({ parts });
   if (tests.every(({ runs }) => runs[0]?.suite === undefined)) return countLine('tests', tests);
   const ofCourse = tests.filter((test): test is CourseTest => test.course !== undefined);
@@ -72,14 +64,14 @@ function linesOf(parts: readonly PartReport[], causes: readonly Cause[], quoting
   const hasFailure = found.length > 0 || ours[0]?.state === 'failed' || differing.some(isRed);
   const isOpen = ours[0]?.state !== 'passed' || differing.length > 0 || tests.some(({ isPending }) => isPending);
   const state = hasFailure ? 'failed' : isOpen ? 'open' : 'passed';
-  return [...courseLine(ofCourse, quoting), ...(text === undefined ? [] : [{ state, text, details } as const])];
+  return [...courseLine(ofCourse, shown), ...(text === undefined ? [] : [{ state, text, details } as const])];
 }
 
 function isRed({ verdict }: Counted): boolean {
   return verdict === 'failed' || verdict === 'undecided';
 }
 
-function courseLine(tests: readonly CourseTest[], quoting: Quoting): VerdictLine[] {
+function courseLine(tests: readonly CourseTest[], shown?: Cause): VerdictLine[] {
   const ports = tests.filter(({ runs }) => runs.every(({ suite }) => suite === 'course'));
   const name = `the course’s tests${ports.length > 0 && ports.length < tests.length ? ' and our versions' : ''}`;
   const lucky = ports.filter(({ runs }) => runs.some(({ luck }) => luck !== undefined)).length;
@@ -89,7 +81,7 @@ function courseLine(tests: readonly CourseTest[], quoting: Quoting): VerdictLine
   ).map(({ state, text }) => ({
     state: state === 'passed' && lucky > 0 ? 'open' : state,
     text: lucky > 0 ? `${text}; ${lucky} passed only by luck` : text,
-    details: failureDetails(tests, quoting),
+    details: failureDetails(tests, shown),
   }));
 }
 
@@ -128,7 +120,7 @@ function runsText(tests: readonly Counted[], arePassing: boolean): string {
 }
 
 /** `TestBackup3B fails 3 of 4 runs: one(5) failed to reach agreement`. Only the course's own tester is quoted. */
-function failureDetails(tests: readonly CourseTest[], { shown }: Quoting): string[] {
+function failureDetails(tests: readonly CourseTest[], shown?: Cause): string[] {
   // The ports of one long test share its name.
   const isShared = (test: CourseTest) => tests.some((other) => other !== test && other.name === test.name);
   const failing = tests

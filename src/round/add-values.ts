@@ -16,7 +16,7 @@ import type { RunFailure } from '../testkit/lab-test/test-run.ts';
 import type { FinishedRun } from '../verdict/run-result.ts';
 import { onError, resultOf } from './explain-results.ts';
 import { LimitedExplainer } from './limited-explainer.ts';
-import { loadProbed } from './load-probed.ts';
+import { loadProbed } from './load-code.ts';
 import type { TestRound } from './test-round.ts';
 
 const TOPIC = 'values';

@@ -8,8 +8,9 @@ import type { Style } from '../../plan/plan-reports.ts';
 import { asideLines } from '../../report/asides.ts';
 import { makeDocument, type ReportDocument, type RunContext } from '../../report/document.ts';
 import { closingText, partHeading } from '../../report/formats/list.ts';
-import { reportText, type Surroundings } from '../../report/formats/text.ts';
+import { reportText } from '../../report/formats/text.ts';
 import { MAX_TEXT_CHARS, presentable } from '../../report/presentable.ts';
+import type { Closing } from '../../report/stop-lines.ts';
 import { type Terminal, testLine } from '../../report/test-line.ts';
 import { plannedName } from '../../report/test-name.ts';
 import { outcomesOfPart } from '../../report/test-outcome.ts';
@@ -37,7 +38,7 @@ export interface Progress {
   showSoFar?: ShowSoFar | undefined;
   /** Prints a note at once, and only the first time. */
   note(text: string): void;
-  finish(document: ReportDocument, surroundings?: Omit<Surroundings, 'terminal'>): void;
+  finish(document: ReportDocument, surroundings?: Omit<Closing, 'terminal'>): void;
   /** Removes the spinner, which would keep the process alive after an error. */
   stop(): void;
 }

@@ -37,25 +37,13 @@ function suite(part: PartReport, { startedAtMs }: ReportFacts): string[] {
 }
 
 function testCase(test: TestOutcome): string[] {
-  const { id, part, title, points, earned, shown, durationMs } = test;
-  const place = placeOf(test);
+  const { id, part, title, points, earned, runs, passed, durationMs } = test;
+  const { seed, digest, suite, goName } = test.shown;
+  const { file, line, column } = placeOf(test) ?? {};
   const name = `${id.slice(part.length + 1)}: ${title}`;
-  const file = place === undefined ? {} : { file: place.file, line: place.line };
-  const { seed, digest, suite, goName } = shown;
-  const kind = { ...(suite && { suite }), ...(goName && { goName }) };
-  const facts = {
-    points,
-    earned,
-    runs: test.runs,
-    passed: test.passed,
-    seed,
-    digest,
-    ...kind,
-    ...(place?.column && { column: place.column }),
-  };
   return [
-    `    <testcase ${attributes({ classname: `labs.${part}`, name, ...file, time: seconds(durationMs) })}>`,
-    ...properties('      ', facts),
+    `    <testcase ${attributes({ classname: `labs.${part}`, name, file, line, time: seconds(durationMs) })}>`,
+    ...properties('      ', { points, earned, runs, passed, seed, digest, suite, goName, column }),
     ...result(test),
     '    </testcase>',
   ];
@@ -82,15 +70,21 @@ function counts(outcomes: readonly TestOutcome[]) {
   return { tests: outcomes.length, failures: failed, errors: undecided, skipped, time: seconds(durationMs) };
 }
 
-function properties(indent: string, values: Record<string, string | number>): string[] {
-  const lines = Object.entries(values).map(([name, value]) => `${indent}  <property ${attributes({ name, value })}/>`);
+type Values = Record<string, string | number | undefined>;
+
+function properties(indent: string, values: Values): string[] {
+  const lines = present(values).map(([name, value]) => `${indent}  <property ${attributes({ name, value })}/>`);
   return [`${indent}<properties>`, ...lines, `${indent}</properties>`];
 }
 
-function attributes(values: Record<string, string | number>): string {
-  return Object.entries(values)
+function attributes(values: Values): string {
+  return present(values)
     .map(([name, value]) => `${name}="${escapeAttribute(String(value))}"`)
     .join(' ');
+}
+
+function present(values: Values): [string, Values[string]][] {
+  return Object.entries(values).filter(([, value]) => value !== undefined);
 }
 
 /** Escapes text. Every `>` is escaped, which rules out `]]>` as well. */

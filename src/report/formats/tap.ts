@@ -19,34 +19,20 @@ function lines(test: TestOutcome, position: number): string[] {
   const point = `${position + 1} - ${escapeDescription(nameOf(test))}`;
   if (test.verdict === 'passed') return [`ok ${point}`, ...test.asides.map((aside) => `# ${aside}`)];
   if (test.verdict === 'skipped') return [`ok ${point} # SKIP not run`];
-  return [`not ok ${point}`, '  ---', ...diagnostics(test).map(([key, value]) => `  ${key}: ${yaml(value)}`), '  ...'];
+  return [`not ok ${point}`, '  ---', ...diagnostics(test), '  ...'];
 }
 
-function diagnostics(test: TestOutcome): [string, string | number][] {
+/** Lines of YAML. Every JSON string is also a YAML string of one line. */
+function diagnostics(test: TestOutcome): string[] {
   const { failure, seed, digest } = test.shown;
-  return [
-    ['message', outcomeLine(test)],
-    ['severity', test.verdict === 'failed' ? 'fail' : 'error'],
-    ['points', test.points],
-    ['seed', seed],
-    ['digest', digest],
-    ...(failure === null
-      ? []
-      : ([
-          ['property', failure.property],
-          ['expected', failure.expected],
-          ['actual', failure.actual],
-          ['replay', failure.replay],
-        ] satisfies [string, string][])),
-  ];
+  const { property, expected, actual, replay } = failure ?? {};
+  const severity = test.verdict === 'failed' ? 'fail' : 'error';
+  const ofRun = { message: outcomeLine(test), severity, points: test.points, seed, digest };
+  const facts = failure === null ? ofRun : { ...ofRun, property, expected, actual, replay };
+  return Object.entries(facts).map(([key, value]) => `  ${key}: ${JSON.stringify(value)}`);
 }
 
 /** Escapes `#`, which would start a directive. */
 function escapeDescription(text: string): string {
   return text.replaceAll('\\', '\\\\').replaceAll('#', '\\#');
-}
-
-/** A value in YAML. Every JSON string is also a YAML string of one line. */
-function yaml(value: string | number): string {
-  return JSON.stringify(value);
 }

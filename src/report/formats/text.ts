@@ -1,4 +1,4 @@
-import { Chalk, type ChalkInstance } from 'chalk';
+import type { ChalkInstance } from 'chalk';
 import { fitScreen } from '../../base/fit-screen.ts';
 import { rowsOf, wrapText } from '../../base/wrap-text.ts';
 import { asideLines } from '../asides.ts';
@@ -9,6 +9,7 @@ import type { PartReport, ReportDocument } from '../document.ts';
 import type { ReportFormat } from '../format.ts';
 import { lastScreen, summaryHeading, verdictParagraphs } from '../last-screen.ts';
 import { pollingNote } from '../polling-note.ts';
+import { PLAIN } from '../quoted-code.ts';
 import type { Closing } from '../stop-lines.ts';
 import { outcomesOf } from '../test-outcome.ts';
 import { verdictLines } from '../verdict-lines.ts';
@@ -17,20 +18,14 @@ import { partHeading } from './list.ts';
 /** The report for people: a line for each cause, the one to fix first in full, and the verdicts. */
 export const text: ReportFormat = {
   name: 'text',
-  render: (document) => `${reportText(document, new Chalk({ level: 0 }))}\n`,
+  render: (document) => `${reportText(document, PLAIN)}\n`,
 };
-
-/** The things that only the command knows which has made a report. */
-export interface Surroundings extends Closing {
-  /** Sentences about the command. */
-  notes?: readonly string[];
-}
 
 /** At most this many warnings fit a screen, beside the one in full. */
 const WARNINGS_MAX = 4;
 
 /** A terminal scrolls, so the most important things come last. */
-export function reportText(document: ReportDocument, paint: ChalkInstance, surroundings: Surroundings = {}): string {
+export function reportText(document: ReportDocument, paint: ChalkInstance, surroundings: Closing = {}): string {
   const { terminal, notes = [], hasStopped } = surroundings;
   const wrapped = (words: string) => wrapText('', words, terminal?.columns);
   const { parts } = document;
@@ -78,9 +73,7 @@ function figuresOf(document: ReportDocument): string[] {
 }
 
 function verdictsOf(part: PartReport, causes: readonly Cause[], paint: ChalkInstance, columns?: number): string[] {
-  const paragraphs = verdictLines([part], causes, { shown: causes[0] }).flatMap((line) =>
-    verdictParagraphs(line, paint),
-  );
+  const paragraphs = verdictLines([part], causes, causes[0]).flatMap((line) => verdictParagraphs(line, paint));
   return fitScreen(paragraphs, { rows: Number.POSITIVE_INFINITY, columns });
 }
 
