@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import { known } from '../../base/assert.ts';
 import { FILE_CALLS, natural, PROCESS_CALLS, position } from '../nodes/go/files/file-calls.ts';
-import { FileError } from '../nodes/go/files/file-error.ts';
+import { attempt, FileError } from '../nodes/go/files/file-error.ts';
 import type { Inode } from '../nodes/go/files/inodes.ts';
 import { HAND_OUT, labFiles } from '../nodes/go/files/node-files.ts';
 import { OPEN_FLAGS, ProcessFiles } from '../nodes/go/files/process-files.ts';
@@ -311,13 +311,4 @@ function systemCall(files: ProcessFiles, name: string, args: readonly JsValue[])
 function inodeAt(files: ProcessFiles, path: string): Inode | undefined {
   const entry = attempt(() => files.system.find(files, path, { follows: true }));
   return entry instanceof FileError ? undefined : entry.inode;
-}
-
-function attempt<Result>(step: () => Result): Result | FileError {
-  try {
-    return step();
-  } catch (error) {
-    if (error instanceof FileError) return error;
-    throw error;
-  }
 }

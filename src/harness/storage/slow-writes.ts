@@ -1,4 +1,4 @@
-import { FileError } from '../nodes/go/files/file-error.ts';
+import { attempt, FileError } from '../nodes/go/files/file-error.ts';
 import type { Inode } from '../nodes/go/files/inodes.ts';
 import type { ProcessFiles } from '../nodes/go/files/process-files.ts';
 
@@ -49,12 +49,10 @@ export class SlowWrites {
     const { files, fd, bytes, at, startMs, endMs, written } = write;
     if (nowMs >= endMs) this.#writes.delete(files);
     write.written = nowMs >= endMs ? bytes.length : Math.floor((bytes.length * (nowMs - startMs)) / (endMs - startMs));
-    try {
-      files.write(fd, bytes.subarray(written, write.written), at === undefined ? at : at + written);
-    } catch (error) {
-      if (!(error instanceof FileError)) throw error;
-      write.failure = error;
-      this.#writes.delete(files);
-    }
+    const arrived = bytes.subarray(written, write.written);
+    const outcome = attempt(() => files.write(fd, arrived, at === undefined ? at : at + written));
+    if (!(outcome instanceof FileError)) return;
+    write.failure = outcome;
+    this.#writes.delete(files);
   }
 }

@@ -56,14 +56,11 @@ export function describeLostLock(goroutineDump: GoroutineDump): Diagnostic | und
 }
 
 function readClaims(text: string): LockEvent[] {
-  return text
-    .split('\n\n')
-    .flatMap(readLockEvent)
-    .flatMap((claim, index, all) => {
-      const next = all[index + 1];
-      if (claim.kind === 'returned') return [];
-      return next?.kind === 'returned' ? { ...claim, returned: next.stack.split('\n')[0] } : claim;
-    });
+  return readLockEvents(text).flatMap((claim, index, all) => {
+    const next = all[index + 1];
+    if (claim.kind === 'returned') return [];
+    return next?.kind === 'returned' ? { ...claim, returned: next.stack.split('\n')[0] } : claim;
+  });
 }
 
 /** Finds a goroutine that waits where none should. */
@@ -88,10 +85,7 @@ function describeWait({ goroutines, runningMs, isOver }: GoroutineDump): Diagnos
 
 /** Tells of the last time that a server's term or role changed between two locks of one call (`src/sdk/go/node/order.go`). */
 export function describeGap(claims: string): Diagnostic[] {
-  const [unlock, lock] = claims
-    .split('\n\n')
-    .flatMap(readLockEvent)
-    .filter(({ kind }) => kind === 'gap');
+  const [unlock, lock] = readLockEvents(claims).filter(({ kind }) => kind === 'gap');
   if (!unlock?.stack || !lock?.stack) return [];
   const message = `at ${lock.since} ms, other goroutines changed a server’s term or role between an Unlock and the next Lock in the same call; this interleaving is rare`;
   const { goroutine } = lock;
@@ -150,14 +144,16 @@ function describeLock(
 }
 
 /** Paragraphs begin with a line: `wants`, `has`, `returned`, `gap` or `loop`, a goroutine's number, and since when or how often. */
-function readLockEvent(paragraph: string): LockEvent[] {
-  const [head = '', ...frames] = paragraph.split('\n');
-  const [kind = '', goroutine = '', since] = head.split(' ');
-  if (kind === '') return [];
-  const stack = studentStack(frames.join('\n'));
-  // The harness, too, waits for a lock when it asks who leads: students look for their own goroutines.
-  const isOurs = kind !== 'has' && kind !== 'returned' && isOurQuestion(stack.split('\n'));
-  return [{ kind, goroutine, since: Number(since), stack: isOurs ? '' : stack }];
+function readLockEvents(text: string): LockEvent[] {
+  return text.split('\n\n').flatMap((paragraph) => {
+    const [head = '', ...frames] = paragraph.split('\n');
+    const [kind = '', goroutine = '', since] = head.split(' ');
+    if (kind === '') return [];
+    const stack = studentStack(frames.join('\n'));
+    // The harness, too, waits for a lock when it asks who leads: students look for their own goroutines.
+    const isOurs = kind !== 'has' && kind !== 'returned' && isOurQuestion(stack.split('\n'));
+    return [{ kind, goroutine, since: Number(since), stack: isOurs ? '' : stack }];
+  });
 }
 
 const LOOP: Stall = {

@@ -1,4 +1,5 @@
 import { RandomStream } from '../../../base/random.ts';
+import { NOTE } from '../effects/format.ts';
 import type { GoInstance } from './go-instance.ts';
 
 /**
@@ -48,7 +49,9 @@ export const FIELD = {
 } as const;
 
 /** Fields of the mailbox have eight bytes, of which the lower four are used. */
-export const WORDS_PER_FIELD = 2;
+const WORDS_PER_FIELD = 2;
+/** Frames of one place. */
+const FRAMES_MAX = 16;
 
 export type Field = (typeof FIELD)[keyof typeof FIELD];
 
@@ -93,6 +96,28 @@ export class Mailbox {
     // Without a length nothing is written into a buffer that goes on for more than 2 GB.
     if (c !== '') this.#instance.bytes.write(c, at, c.length, 'latin1');
     if (d !== '') this.#instance.bytes.write(d, at + c.length, d.length, 'latin1');
+  }
+
+  /**
+   * The notes for the places that the program has written down in a step (`src/sdk/go/node/places.go`).
+   *
+   * @param framesOf tells the frames of a place, as a JSON text.
+   */
+  takePlaceNotes(framesOf: (numbers: string) => string): string {
+    const { words } = this.#instance;
+    const start = this.read(FIELD.places) / 4;
+    const end = start + WORDS_PER_FIELD * this.read(FIELD.placesLength);
+    let notes = '';
+    for (let at = start; at < end; ) {
+      const count = Math.min(words[at + WORDS_PER_FIELD]!, FRAMES_MAX);
+      let numbers = '';
+      for (let index = 0; index < count; index++) numbers += ` ${words[at + WORDS_PER_FIELD * (2 + index)]}`;
+      const stack = framesOf(numbers);
+      if (stack !== '""') notes += `${NOTE.place}${words[at]}\t${stack}\n`;
+      at += WORDS_PER_FIELD * (2 + count);
+    }
+    this.write(FIELD.placesLength, 0);
+    return notes;
   }
 }
 

@@ -9,18 +9,13 @@ export interface MemoryPiece {
   bytes: Uint8Array;
 }
 
-export interface OpenedModule {
-  /** The module without its data, and with its global variables exported as `global0`, `global1`, … */
-  code: Uint8Array;
-  /** The initial contents of the memory. */
-  data: MemoryPiece[];
-}
-
 /**
  * Takes a module apart, so that its state can be written into an instance. Go's linker makes tens of thousands of pieces
  * of the data: to have them copied one by one whenever a node boots takes longer than all the rest of a boot.
+ *
+ * @returns the module without its data, and with its global variables exported as `global0`, `global1`, …; and that data.
  */
-export function openModule(file: Uint8Array): OpenedModule {
+export function openModule(file: Uint8Array): { code: Uint8Array; data: MemoryPiece[] } {
   let data: MemoryPiece[] = [];
   let globals = 0;
   const code = mapSections(file, (id, content) => {

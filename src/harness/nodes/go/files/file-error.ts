@@ -27,3 +27,13 @@ export class FileError extends Error {
     this.code = code;
   }
 }
+
+/** The result of a system call, or the error with which it has failed. */
+export function attempt<Result>(call: () => Result): Result | FileError {
+  try {
+    return call();
+  } catch (error) {
+    if (error instanceof FileError) return error;
+    throw error;
+  }
+}

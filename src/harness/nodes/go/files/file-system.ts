@@ -1,4 +1,4 @@
-import { FileError } from './file-error.ts';
+import { attempt, FileError } from './file-error.ts';
 import { type Capacity, type Folder, type Inode, Inodes, type NewInode } from './inodes.ts';
 
 /** The content of a real file, or the names in a real folder; undefined: there is none that the machine may see. */
@@ -106,12 +106,8 @@ export class FileSystem {
 
   /** The folder at an absolute path; undefined if there is none that a process could enter. */
   folderAt(path: string): Inode | undefined {
-    try {
-      return this.get({ cwd: ROOT, nowMs: 0 }, `${path}/.`, true);
-    } catch (error) {
-      if (error instanceof FileError) return undefined;
-      throw error;
-    }
+    const folder = attempt(() => this.get({ cwd: ROOT, nowMs: 0 }, `${path}/.`, true));
+    return folder instanceof FileError ? undefined : folder;
   }
 
   /** The names in a folder, in order. */

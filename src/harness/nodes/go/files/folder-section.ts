@@ -1,3 +1,4 @@
+import { orElse } from '../../../../base/or-else.ts';
 import { encoded, SECTION } from '../wasm-format.ts';
 import type { WorkingFolder } from './node-files.ts';
 
@@ -14,9 +15,5 @@ export function folderSection(folder: WorkingFolder): Buffer {
 export function workingFolderOf(module: string): WorkingFolder | undefined {
   const text = module.slice(module.lastIndexOf('.') + 1 - 'labs.'.length);
   if (!/^labs\.folder[\w+/]+=*$/.test(text)) return undefined;
-  try {
-    return JSON.parse(Buffer.from(text.slice(NAME.length), 'base64').toString()) as WorkingFolder;
-  } catch {
-    return undefined;
-  }
+  return orElse(() => JSON.parse(Buffer.from(text.slice(NAME.length), 'base64').toString()), undefined);
 }

@@ -1,6 +1,7 @@
 import type { GoInstance } from '../go-instance.ts';
 import type { NotedModule, NotedValue, ProcessNotes } from '../process-notes.ts';
 import { type GoType, GoTypes, KIND } from '../variables/go-types.ts';
+import { wholeAt } from '../variables/go-values.ts';
 import type { GoProcess } from './go-process.ts';
 
 /** Offsets in a note (`src/sdk/go/system/notes.go`). */
@@ -56,12 +57,8 @@ class MemoryValue implements NotedValue {
   }
 
   get scalar(): string | undefined {
-    const [{ view, bytes }, { kind, size }, at] = [this.#notes.instance, this.type, this.at];
-    if (kind === KIND.bool) return String(view.getUint8(at) !== 0);
-    if (!this.isInteger) return undefined;
-    if (size < 8) return String(kind <= KIND.int64 ? bytes.readIntLE(at, size) : bytes.readUIntLE(at, size));
-    if (view.getUint32(at + 4, true) === 0) return String(view.getUint32(at, true));
-    return String(kind <= KIND.int64 ? view.getBigInt64(at, true) : view.getBigUint64(at, true));
+    const isWhole = this.isInteger || this.type.kind === KIND.bool;
+    return isWhole ? wholeAt(this.#notes.instance, this.type, this.at) : undefined;
   }
 
   get bytes(): string | undefined {

@@ -33,14 +33,13 @@ export class MachineRaces {
       spare.startRuntime(0);
       return spare;
     };
-    const framesAt = (pc: number) => {
+    const describeFrames = (numbers: string) => {
       const interpreter = this.#interpreters.get(command.executable) ?? startSpare();
       this.#interpreters.set(command.executable, interpreter);
-      // Go tells the functions that are inlined at an address only if another address follows.
-      return interpreter.describeFrames(`${pc} 0`).match(/.+/g) ?? [];
+      return interpreter.describeFrames(numbers);
     };
     this.#watch.onBoot(pid);
-    this.#watch.watch(pid, process, { startSpare, framesAt });
+    this.#watch.watch(pid, process, { startSpare, describeFrames });
   }
 
   /** Takes the races of a process that ends. */

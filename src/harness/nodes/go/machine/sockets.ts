@@ -1,5 +1,5 @@
-/** Ends a system call: with its data, or with undefined if it has failed. */
-export type Answer = (data: string | undefined) => void;
+/** Ends a system call: with its data, or with undefined and perhaps a reason if it has failed. */
+export type Answer = (data: string | undefined, reason?: string) => void;
 
 /** The ports that the machine chooses in turn, for those who ask for port 0. */
 const FREE_PORTS = { first: 32_768, count: 32_768 } as const;

@@ -1,5 +1,5 @@
-import type { CodeMap } from '../hooks/code-map.ts';
-import { CODE } from '../hooks/code-map.ts';
+import { CODE, type CodeMap } from '../hooks/code-map.ts';
+import type { GoMemory } from '../variables/go-types.ts';
 import type { Goroutine } from './goroutines.ts';
 import {
   ATOMIC,
@@ -44,10 +44,6 @@ export interface Access {
   callers: readonly number[];
 }
 
-export interface Memory {
-  readonly words: Uint32Array;
-}
-
 /** The data that the detectors of all programs of one module share. */
 export class WatchedCode {
   readonly map: CodeMap;
@@ -74,7 +70,7 @@ export class WatchedCode {
 export const SITE_FIELDS = 5;
 
 /** The programs of an instance use one shadow in turn. New arrays at each boot would cost page faults and collections. */
-const shadows = new WeakMap<Memory, Shadow>();
+const shadows = new WeakMap<GoMemory, Shadow>();
 
 function leavesTrace({ isSampler, lockedAt }: Goroutine, kind: number): boolean {
   return !isSampler || (lockedAt === 0 && (kind & WRITES) === 0);
@@ -90,7 +86,7 @@ export class Accesses {
   /** The number of the program's step. */
   step = 0;
   readonly #stacks: Stacks;
-  readonly #memory: Memory;
+  readonly #memory: GoMemory;
   readonly #onRace: (address: number, earlier: Access, later: Access) => void;
   /** Pairs of places that have been told. */
   readonly #known = new Map<number, Set<number>>();
@@ -101,7 +97,7 @@ export class Accesses {
   #place = 0;
   #caller = -1;
 
-  constructor(stacks: Stacks, memory: Memory, onRace: (address: number, earlier: Access, later: Access) => void) {
+  constructor(stacks: Stacks, memory: GoMemory, onRace: (address: number, earlier: Access, later: Access) => void) {
     this.shadow = shadows.get(memory) ?? new Shadow();
     this.shadow.reset();
     shadows.set(memory, this.shadow);

@@ -4,7 +4,7 @@ import type { GoProgram } from '../go-program.ts';
 import type { CodeMap } from '../hooks/code-map.ts';
 import { GoVariables } from '../variables/go-variables.ts';
 import { WatchedCode } from './accesses.ts';
-import { describeRace, type FoundRace, isStudents } from './describe-race.ts';
+import { describeRace, type FoundRace, isStudents, type RaceContext } from './describe-race.ts';
 import { Detector } from './detector.ts';
 import { requestKey } from './outside.ts';
 
@@ -12,15 +12,14 @@ import { requestKey } from './outside.ts';
 export interface RaceHost {
   /** Starts a program in which no node runs. Undefined: there is no memory for it. */
   startSpare(): GoProgram | undefined;
-  /** The student's functions and lines at an address to which a call returns. */
-  framesAt(pc: number): string[];
+  /** As `GoProgram.describeFrames`. */
+  describeFrames(numbers: string): string;
 }
 
 interface WatchedNode {
   detector: Detector;
-  map: CodeMap;
   found: FoundRace[];
-  framesAt(pc: number): string[];
+  context: RaceContext;
 }
 
 /** Null: the detector has not found the canary's races in this module. */
@@ -60,7 +59,9 @@ export class RaceWatch {
       hearsOfArrivals: (to) => this.#steps[to] !== undefined,
     });
     detector.onStep(this.#steps[nodeId] ?? 0);
-    this.#nodes.set(nodeId, { detector, map: code.map, found, framesAt: host.framesAt });
+    // Go tells the functions that are inlined at an address only if another address follows.
+    const framesAt = (pc: number) => host.describeFrames(`${pc} 0`).match(/.+/g) ?? [];
+    this.#nodes.set(nodeId, { detector, found, context: { map, origins: detector.goroutines.origins, framesAt } });
   }
 
   onStep(nodeId: number, { kind, detail, json }: NodeEvent): void {
@@ -86,10 +87,9 @@ export class RaceWatch {
       return raceNote(BLIND);
     }
     if (node === undefined || node.found.length === 0) return '';
-    const context = { map: node.map, origins: node.detector.goroutines.origins, framesAt: node.framesAt };
     return node.found
       .splice(0)
-      .map((race) => describeRace(race, context))
+      .map((race) => describeRace(race, node.context))
       .filter(isStudents)
       .map(raceNote)
       .join('');

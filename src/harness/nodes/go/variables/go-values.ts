@@ -316,20 +316,21 @@ class MapBuilder {
   }
 }
 
-/** The text of a value without parts; undefined for other values. */
-export function scalarAt(
-  { view, bytes }: Omit<GoMemory, 'words'>,
-  { kind, size, name }: GoType,
-  at: number,
-): string | undefined {
+/** The text of a Boolean or an integer. */
+export function wholeAt({ view, bytes }: Omit<GoMemory, 'words'>, { kind, size }: GoType, at: number): string {
   if (kind === KIND.bool) return String(view.getUint8(at) !== 0);
-  if (kind <= KIND.uintptr) {
-    const isSigned = kind <= KIND.int64;
-    if (size !== 8) return String(isSigned ? bytes.readIntLE(at, size) : bytes.readUIntLE(at, size));
-    if (name === 'time.Duration') return showNs(view.getBigInt64(at, true));
-    if (view.getUint32(at + 4, true) === 0) return String(view.getUint32(at, true));
-    return String(isSigned ? view.getBigInt64(at, true) : view.getBigUint64(at, true));
-  }
+  const isSigned = kind <= KIND.int64;
+  if (size !== 8) return String(isSigned ? bytes.readIntLE(at, size) : bytes.readUIntLE(at, size));
+  if (view.getUint32(at + 4, true) === 0) return String(view.getUint32(at, true));
+  return String(isSigned ? view.getBigInt64(at, true) : view.getBigUint64(at, true));
+}
+
+/** The text of a value without parts; undefined for other values. */
+export function scalarAt(memory: Omit<GoMemory, 'words'>, type: GoType, at: number): string | undefined {
+  const { view, bytes } = memory;
+  const { kind, name } = type;
+  if (kind === KIND.int64 && name === 'time.Duration') return showNs(view.getBigInt64(at, true));
+  if (kind <= KIND.uintptr) return wholeAt(memory, type, at);
   switch (kind) {
     case KIND.float32:
       return showFloat32(view.getFloat32(at, true));

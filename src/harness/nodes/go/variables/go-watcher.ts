@@ -5,6 +5,7 @@ import { ENTRIES_MAX, entryOf, LineLog, MARK, OUTCOME } from '../../variables/li
 import { Rounds } from '../../variables/rounds.ts';
 import type { Compound } from '../../variables/value.ts';
 import type { GoInstance } from '../go-instance.ts';
+import type { GoProgram } from '../go-program.ts';
 import type { CodeMap } from '../hooks/code-map.ts';
 import type { GoCompound } from './go-values.ts';
 import { GoVariables } from './go-variables.ts';
@@ -17,13 +18,6 @@ const SEARCHED_MAX = 5_000_000;
 /** The packages that keep keys on top of Raft. */
 const OF_STORE = /(^|\/)(kvraft|shardkv)\d?\//;
 const NOTHING: Compound = { kind: 'struct', keys: [], items: [] };
-
-/** A program, as far as looking at it needs. */
-export interface WatchedProgram {
-  readonly instance: GoInstance;
-  /** Address of its table of roots; 0: it has none. */
-  readonly roots: number;
-}
 
 interface WatchedNode {
   variables: Pick<GoVariables, 'read'>;
@@ -76,7 +70,7 @@ export class GoWatcher {
   }
 
   /** Listens to the hooks of the program in which a node runs from now on. */
-  watch(nodeId: number, program: WatchedProgram): void {
+  watch(nodeId: number, program: GoProgram): void {
     const { instance } = program;
     let sampler: number | undefined;
     instance.listen('line', (_value, g, _sp, site) => {
