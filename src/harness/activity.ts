@@ -1,7 +1,7 @@
 import type { Rpc } from './network/rpc.ts';
 import type { SimNode } from './nodes/sim-node.ts';
 import type { Observer } from './observer.ts';
-import type { SimEvent } from './simulation/sim-event.ts';
+import type { SimEvent } from './simulation/scheduler.ts';
 import { abbreviate } from './trace/abbreviate.ts';
 import type { World } from './world.ts';
 

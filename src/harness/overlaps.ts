@@ -1,5 +1,5 @@
 import { EVENT, type NodeEvent, OVERLAP } from './nodes/protocol.ts';
-import type { SimEvent } from './simulation/sim-event.ts';
+import type { SimEvent } from './simulation/scheduler.ts';
 
 /** The methods that the course's tests call from several goroutines at once: Raft's `Start`, and `Submit` of rsm. */
 const CONCURRENT_METHODS = ['start', 'submit'];

@@ -1,7 +1,7 @@
 import { transformSync } from 'esbuild';
 import { expect, test } from 'vitest';
 import { ReadingProbes } from '../../src/harness/nodes/prelude/reading-probes.ts';
-import { WatchedBundle } from '../../src/harness/nodes/variables/typescript/watched-bundle.ts';
+import { watchedBundle, withoutProbes } from '../../src/harness/nodes/variables/typescript/watched-bundle.ts';
 import { ProbePlan } from '../../src/prints/probe-plan.ts';
 import { unknownStatements } from './unknown-statements.ts';
 
@@ -34,12 +34,12 @@ test.each([
 
 /** The message with which some code fails when it has probes. */
 async function messageOf(body: string): Promise<string> {
-  const watched = WatchedBundle.of({ code: `(() => { // a.ts\n${body}})`, fileName: 'bundle.js' });
+  const watched = watchedBundle({ code: `(() => { // a.ts\n${body}})`, fileName: 'bundle.js' });
   try {
     await watched.script.runInNewContext()(new ReadingProbes(watched.sites.length))();
     return 'no error';
   } catch ({ message }) {
-    return watched.withoutProbes(message);
+    return withoutProbes(message, watched);
   }
 }
 

@@ -1,5 +1,4 @@
-import type { Scheduler } from '../simulation/scheduler.ts';
-import type { SimEvent } from '../simulation/sim-event.ts';
+import type { Scheduler, SimEvent } from '../simulation/scheduler.ts';
 import type { Machine } from './machine.ts';
 
 /**

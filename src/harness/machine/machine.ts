@@ -22,28 +22,21 @@ export const STORAGE = {
   nvram: { writeMs: 0.0002, writeBytesPerMs: 10_000_000 },
 } as const;
 
-/**
- * Ways to the network card. Lecture 14: an RPC over TCP costs a CPU so much that a few 100,000 per second are hard to
- * reach; with kernel bypass a message costs a fraction of a microsecond.
- */
-export const NETWORK_STACK = {
-  kernel: { cpuMsPerStep: 0.004, cpuMsPerByte: 2e-6 },
-  bypass: { cpuMsPerStep: 0.0005, cpuMsPerByte: 2e-7 },
-} as const;
-
 /** 10 Gbit/s, as in the lecture's data centres. */
 const TEN_GBIT_BYTES_PER_MS = 1_250_000;
 
-/** A server as most systems use it. */
+/** A server as most systems use it. Lecture 14: RPCs over TCP cost so much that a few 100,000 per second are hard to reach. */
 export const SERVER: Machine = {
-  ...NETWORK_STACK.kernel,
+  cpuMsPerStep: 0.004,
+  cpuMsPerByte: 2e-6,
   ...STORAGE.ssd,
   sendBytesPerMs: TEN_GBIT_BYTES_PER_MS,
 };
 
-/** A server of FaRM: kernel bypass, and all memory behind a battery; 56 Gbit/s InfiniBand. */
+/** A server of FaRM: with kernel bypass a message costs under a microsecond. All memory is behind a battery; 56 Gbit/s InfiniBand. */
 export const RDMA_SERVER: Machine = {
-  ...NETWORK_STACK.bypass,
+  cpuMsPerStep: 0.0005,
+  cpuMsPerByte: 2e-7,
   ...STORAGE.nvram,
   sendBytesPerMs: 5.6 * TEN_GBIT_BYTES_PER_MS,
 };

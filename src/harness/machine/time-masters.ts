@@ -23,10 +23,10 @@ export function synchronizeClocks(world: World, nodes: readonly SimNode[], uncer
     const clock = new NodeClock();
     node.clock = clock;
     let errorMs = someErrorMs();
-    clock.set(world.nowMs, { rate: 1, jumpMs: errorMs });
+    clock.set(world.nowMs, 1, errorMs);
     const poll = () => {
       const nextErrorMs = someErrorMs();
-      clock.set(world.nowMs, { rate: 1 + (nextErrorMs - errorMs) / POLL_MS });
+      clock.set(world.nowMs, 1 + (nextErrorMs - errorMs) / POLL_MS);
       errorMs = nextErrorMs;
       world.scheduler.scheduleTask(POLL_MS, poll);
     };

@@ -31,17 +31,3 @@ export const USUAL_QUALITY = { latencyMs: undefined, duplicateProbability: 0, ho
 export function isPoor({ latencyMs, duplicateProbability, holdProbability }: Link): boolean {
   return latencyMs !== undefined || duplicateProbability + holdProbability > 0;
 }
-
-/** All directed links, by the two nodes' ids. A link that nobody changed is {@link ORDINARY_LINK}. */
-export class LinkTable {
-  readonly #rows: (Link | undefined)[][] = [];
-
-  get(from: number, to: number): Readonly<Link> {
-    return this.#rows[from]?.[to] ?? ORDINARY_LINK;
-  }
-
-  update(from: number, to: number, change: Partial<Link>): void {
-    const row = (this.#rows[from] ??= []);
-    row[to] = { ...this.get(from, to), ...change };
-  }
-}

@@ -4,7 +4,7 @@ import type { SimNode } from '../nodes/sim-node.ts';
 export const ONE_WAY = -1;
 
 /** One remote procedure call, from the request's departure to the reply's arrival. */
-export class Rpc {
+export interface Rpc {
   /**
    * Unique in the run. The server is given this id, and names it in the reply. A duplicated request is an RPC of its
    * own.
@@ -21,29 +21,16 @@ export class Rpc {
   /** The network made this copy: nobody waits for its reply. */
   readonly isDuplicate: boolean;
   /** Time at which the handler was called; -1 before. */
-  deliveredAtMs = -1;
+  deliveredAtMs: number;
+}
 
-  get hasArrived(): boolean {
-    return this.deliveredAtMs >= 0;
-  }
+export type Request = Omit<Rpc, 'id' | 'isDuplicate' | 'deliveredAtMs'>;
 
-  constructor(
-    id: number,
-    from: SimNode,
-    senderRpcId: number,
-    to: SimNode,
-    method: string,
-    args: string,
-    isDuplicate: boolean,
-    fromIncarnation = from.incarnation,
-  ) {
-    this.id = id;
-    this.from = from;
-    this.fromIncarnation = fromIncarnation;
-    this.senderRpcId = senderRpcId;
-    this.to = to;
-    this.method = method;
-    this.args = args;
-    this.isDuplicate = isDuplicate;
-  }
+export function newRpc(id: number, request: Request, isDuplicate: boolean): Rpc {
+  const { from, fromIncarnation, senderRpcId, to, method, args } = request;
+  return { id, from, fromIncarnation, senderRpcId, to, method, args, isDuplicate, deliveredAtMs: -1 };
+}
+
+export function hasArrived({ deliveredAtMs }: Rpc): boolean {
+  return deliveredAtMs >= 0;
 }

@@ -1,13 +1,6 @@
-/** The speed of a node's clock from some moment on. */
-export interface ClockSetting {
-  /** Local milliseconds per millisecond; 1 is right. */
-  rate: number;
-  /** The clock jumps by this much at that moment, ms. */
-  jumpMs?: number;
-}
-
 /** A node's own clock, which is right until somebody disturbs it. The clock survives crashes, as hardware does. */
 export class NodeClock {
+  /** Local milliseconds per millisecond; 1 is right. */
   rate = 1;
   #setAtMs = 0;
   #localMs = 0;
@@ -17,7 +10,7 @@ export class NodeClock {
     return this.#localMs + (nowMs - this.#setAtMs) * this.rate;
   }
 
-  set(nowMs: number, { rate, jumpMs = 0 }: ClockSetting): void {
+  set(nowMs: number, rate: number, jumpMs = 0): void {
     this.#localMs = this.localMs(nowMs) + jumpMs;
     this.#setAtMs = nowMs;
     this.rate = rate;

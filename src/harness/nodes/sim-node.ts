@@ -1,7 +1,7 @@
 import type { Load } from '../machine/load.ts';
 import type { Machine } from '../machine/machine.ts';
-import type { SimEvent } from '../simulation/sim-event.ts';
-import type { Disk } from '../storage/disk.ts';
+import type { SimEvent } from '../simulation/scheduler.ts';
+import { Disk } from '../storage/disk.ts';
 import type { Diagnostic } from './diagnostic.ts';
 import type { NodeClock } from './node-clock.ts';
 
@@ -23,7 +23,7 @@ export interface NodeSpec {
 export class SimNode {
   readonly id: number;
   readonly spec: NodeSpec;
-  readonly disk: Disk;
+  readonly disk = new Disk();
   /** Absent where nothing takes time. */
   readonly load: Load | undefined;
   /** Pending timers by the node's own timer id. */
@@ -41,10 +41,9 @@ export class SimNode {
   isAlive = false;
   #firstIncarnationOfDisk = 1;
 
-  constructor(id: number, spec: NodeSpec, disk: Disk, load?: Load) {
+  constructor(id: number, spec: NodeSpec, load?: Load) {
     this.id = id;
     this.spec = spec;
-    this.disk = disk;
     this.load = load;
   }
 

@@ -1,5 +1,4 @@
 import type { RandomStream } from '../../base/random.ts';
-import type { RandomFault } from '../../harness/faults/fault.ts';
 import type { FaultInjector } from '../../harness/faults/injector.ts';
 import type { AnyFault } from '../../harness/faults/registry.ts';
 import type { World } from '../../harness/world.ts';
@@ -35,7 +34,7 @@ export async function partitionNodes(world: World, faults: FaultInjector, settin
 }
 
 /** One node, a third or a half is cut off. */
-function split(nodes: readonly number[], random: RandomStream): RandomFault<AnyFault> {
+function split(nodes: readonly number[], random: RandomStream): Record<'begin' | 'end', AnyFault[]> {
   const size = Math.max(1, Math.floor(nodes.length * random.pick([0, 1 / 3, 1 / 2])));
   return {
     begin: [{ kind: 'partition', groups: [nodes.slice(0, size), nodes.slice(size)] }],
@@ -44,7 +43,7 @@ function split(nodes: readonly number[], random: RandomStream): RandomFault<AnyF
 }
 
 /** Every node hears a majority, and no two hear the same one. */
-function ring(nodes: readonly number[]): RandomFault<AnyFault> {
+function ring(nodes: readonly number[]): Record<'begin' | 'end', AnyFault[]> {
   const reach = Math.round(nodes.length / 4);
   const isFar = (steps: number) => Math.min(steps, nodes.length - steps) > reach;
   return {

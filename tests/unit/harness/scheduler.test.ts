@@ -3,7 +3,6 @@ import { expect, test } from 'vitest';
 import { EVENT } from '../../../src/harness/nodes/protocol.ts';
 import { SimNode } from '../../../src/harness/nodes/sim-node.ts';
 import { Scheduler } from '../../../src/harness/simulation/scheduler.ts';
-import { Disk } from '../../../src/harness/storage/disk.ts';
 import { checkProperty } from '../../property.ts';
 
 function runAll(scheduler: Scheduler): number[] {
@@ -16,7 +15,7 @@ function runAll(scheduler: Scheduler): number[] {
 }
 
 function runningNode(): SimNode {
-  const node = new SimNode(0, { name: 'node', program: 'peer', options: null }, new Disk());
+  const node = new SimNode(0, { name: 'node', program: 'peer', options: null });
   node.isAlive = true;
   node.incarnation = 1;
   return node;

@@ -3,7 +3,6 @@ import { EVENT } from '../../../src/harness/nodes/protocol.ts';
 import { SimNode } from '../../../src/harness/nodes/sim-node.ts';
 import { ObserverList } from '../../../src/harness/observer.ts';
 import { Scheduler } from '../../../src/harness/simulation/scheduler.ts';
-import { Disk } from '../../../src/harness/storage/disk.ts';
 import type { Variation } from '../../../src/harness/variation.ts';
 
 /** The course of an RPC, in ms since its request was sent. */
@@ -26,7 +25,7 @@ export class Wire {
     this.scheduler = new Scheduler(seed);
     this.network = new Network(this.scheduler, new ObserverList(), variation);
     const [client, server] = [0, 1].map((id) => {
-      const node = new SimNode(id, { name: `node ${id}`, program: 'none', options: null }, new Disk());
+      const node = new SimNode(id, { name: `node ${id}`, program: 'none', options: null });
       node.isAlive = true;
       node.incarnation = 1;
       return node;

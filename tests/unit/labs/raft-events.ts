@@ -1,7 +1,6 @@
-import { Rpc } from '../../../src/harness/network/rpc.ts';
+import { newRpc, type Rpc } from '../../../src/harness/network/rpc.ts';
 import { SimNode } from '../../../src/harness/nodes/sim-node.ts';
 import type { Observer } from '../../../src/harness/observer.ts';
-import { Disk } from '../../../src/harness/storage/disk.ts';
 import type { Clock } from '../../../src/testkit/lab-test/evidence.ts';
 import { PropertyViolated } from '../../../src/testkit/lab-test/failure.ts';
 import { worded } from '../../../src/testkit/lab-test/worded.ts';
@@ -21,7 +20,7 @@ export class RaftEvents {
     this.#invariant = invariant(this, this.elections);
     this.servers = Array.from({ length: count }, (_, id) => {
       const spec = { name: `server ${id}`, program: 'raft', options: null };
-      return new SimNode(id, spec, new Disk());
+      return new SimNode(id, spec);
     });
     for (const id of this.servers.keys()) this.restart(id);
   }
@@ -65,7 +64,8 @@ export class RaftEvents {
   /** Reports that a request was sent. */
   request(from: number, to: number, method: string, args: unknown): Rpc {
     const number = ++this.#calls;
-    const rpc = new Rpc(number, this.server(from), number, this.server(to), method, JSON.stringify(args), false);
+    const ends = { from: this.server(from), fromIncarnation: this.server(from).incarnation, to: this.server(to) };
+    const rpc = newRpc(number, { ...ends, senderRpcId: number, method, args: JSON.stringify(args) }, false);
     this.#invariant.onSend?.(rpc);
     return rpc;
   }

@@ -9,7 +9,7 @@ export interface InstrumentedBundle {
   code: string;
   sites: Site[];
   /** The sites of the statements that await: they may write an object a step later than they have named it. */
-  awaiting: number[];
+  awaiting: ReadonlySet<number>;
   /** Line, from 1 → column and length of each insertion, by the columns of the bundle, from 0. */
   insertions: Map<number, [column: number, length: number][]>;
 }

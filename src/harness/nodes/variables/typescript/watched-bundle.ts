@@ -15,51 +15,42 @@ let instrument: typeof instrumentBundle | undefined;
 const made = new WeakMap<Source, WatchedBundle | undefined>();
 
 /** A bundle with probes, for runs that somebody looks at. */
-export class WatchedBundle {
-  readonly script: vm.Script;
-  readonly sites: InstrumentedBundle['sites'];
-  readonly awaiting: ReadonlySet<number>;
-  readonly #insertions: InstrumentedBundle['insertions'];
-  readonly #fileName: string;
+export interface WatchedBundle extends InstrumentedBundle {
+  script: vm.Script;
+  fileName: string;
+}
 
-  /** Undefined for a bundle that cannot be instrumented. It then runs as it is. */
-  static of(bundle: Source): WatchedBundle | undefined {
-    if (!made.has(bundle)) {
-      instrument ??= vm.runInThisContext(instrumenterSource()) as typeof instrumentBundle;
-      try {
-        made.set(bundle, new WatchedBundle(instrument(bundle.code, bundle.fileName), bundle.fileName));
-      } catch (error) {
-        if (!(error instanceof SyntaxError || error instanceof RangeError)) throw error;
-        made.set(bundle, undefined);
-      }
+/** Undefined for a bundle that cannot be instrumented. It then runs as it is. */
+export function watchedBundle(bundle: Source): WatchedBundle | undefined {
+  if (!made.has(bundle)) {
+    const { code, fileName } = bundle;
+    instrument ??= vm.runInThisContext(instrumenterSource()) as typeof instrumentBundle;
+    try {
+      const probed = instrument(code, fileName);
+      made.set(bundle, { ...probed, fileName, script: new vm.Script(probed.code, { filename: fileName }) });
+    } catch (error) {
+      if (!(error instanceof SyntaxError || error instanceof RangeError)) throw error;
+      made.set(bundle, undefined);
     }
-    return made.get(bundle);
   }
+  return made.get(bundle);
+}
 
-  private constructor({ code, sites, awaiting, insertions }: InstrumentedBundle, fileName: string) {
-    this.script = new vm.Script(code, { filename: fileName });
-    this.sites = sites;
-    this.awaiting = new Set(awaiting);
-    this.#insertions = insertions;
-    this.#fileName = fileName;
-  }
+/** A step's notes as they would be without probes: stacks have the columns of the bundle. */
+export function withoutProbes(notes: string, { fileName, insertions }: WatchedBundle): string {
+  if (!notes.includes(fileName) && !notes.includes(PROBES)) return notes;
+  return notes
+    .replaceAll(/([\w.-]{1,40}):(\d{1,9}):(\d{1,9})/g, (place, file: string, line: string, column: string) =>
+      file === fileName ? `${file}:${line}:${columnOf(Number(column) - 1, insertions.get(Number(line))) + 1}` : place,
+    )
+    .replaceAll(QUOTED_PROBE, '(…)');
+}
 
-  /** A step's notes as they would be without probes: stacks have the columns of the bundle. */
-  withoutProbes(notes: string): string {
-    if (!notes.includes(this.#fileName) && !notes.includes(PROBES)) return notes;
-    return notes
-      .replaceAll(/([\w.-]{1,40}):(\d{1,9}):(\d{1,9})/g, (place, file: string, line: string, column: string) =>
-        file === this.#fileName ? `${file}:${line}:${this.#columnOf(Number(line), Number(column) - 1) + 1}` : place,
-      )
-      .replaceAll(QUOTED_PROBE, '(…)');
+function columnOf(shifted: number, insertions: readonly [column: number, length: number][] = []): number {
+  let column = shifted;
+  for (const [at, length] of insertions) {
+    if (column < at) break;
+    column = Math.max(at, column - length);
   }
-
-  #columnOf(line: number, shifted: number): number {
-    let column = shifted;
-    for (const [at, length] of this.#insertions.get(line) ?? []) {
-      if (column < at) break;
-      column = Math.max(at, column - length);
-    }
-    return column;
-  }
+  return column;
 }

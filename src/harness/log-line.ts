@@ -1,6 +1,0 @@
-export interface LogLine {
-  atMs: number;
-  node: string;
-  level: string;
-  text: string;
-}
