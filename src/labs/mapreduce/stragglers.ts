@@ -18,17 +18,12 @@ export async function untilReassigned(cluster: MapReduceCluster, call: TaskCall)
 export function needingReassignment(steps: Steps): Steps {
   return ({ cluster }) =>
     steps({ cluster }).catch((error: unknown) => {
-      const stalled = isOfLiveness(error) ? neglectedCall(cluster) : undefined;
-      if (stalled === undefined) throw error;
+      const stalled = isOfLiveness(error) ? cluster.tasks.neglectedCall : undefined;
+      // If a worker has ended, that is the likelier reason for a hang.
+      const hasLostWorker = cluster.workers.some(({ isAlive }) => !isAlive);
+      if (stalled === undefined || hasLostWorker || isReassigned(cluster, stalled)) throw error;
       failNotReassigned(cluster, stalled);
     });
-}
-
-/** A stalled call that no other worker has got. If a worker has ended, that is the likelier reason for a hang. */
-function neglectedCall(cluster: MapReduceCluster): TaskCall | undefined {
-  if (!cluster.workers.every(({ isAlive }) => isAlive)) return undefined;
-  const isOverdue = ({ beginMs }: TaskCall) => cluster.world.nowMs - beginMs > REASSIGNED_MS;
-  return cluster.tasks.running.find((call) => isOverdue(call) && !isReassigned(cluster, call));
 }
 
 function isReassigned({ tasks }: MapReduceCluster, { kind, name, worker }: TaskCall): boolean {

@@ -54,8 +54,8 @@ export class TaskLog implements Observer {
   /** The last part of an input's path → the path. */
   readonly #paths: Map<string, string>;
   readonly #running = new Set<TaskCall>();
-  /** Worker → the arrival of its last request, unless it has used a file since. */
-  readonly #reportedMs = new Map<SimNode, number>();
+  /** Worker → the arrival of its last request, and whether it has used a file since. */
+  readonly #lastHeard = new Map<SimNode, { atMs: number; hasUsedFile?: true }>();
   readonly #waiting = new Map<(log: this) => boolean, () => void>();
 
   constructor(world: World, fileNames: readonly string[]) {
@@ -78,15 +78,13 @@ export class TaskLog implements Observer {
     return [...this.#running];
   }
 
-  /** True if a worker has stalled or ended before it could report its task, and no other worker has got that task in time. */
-  get hasNeglectedTask(): boolean {
-    const lastCalls = new Map(this.calls.map((call) => [call.worker, call]));
-    return [...lastCalls.values()].some(
-      (call) =>
-        (call.state === 'running' || this.#isAbandoned(call)) &&
-        this.#world.nowMs - call.beginMs > REASSIGNED_MS &&
-        this.callsOf(call.kind, call.name).at(-1) === call,
-    );
+  /** An overdue call whose task nobody can have reported, and which no other worker has got since. */
+  get neglectedCall(): TaskCall | undefined {
+    return this.calls.find((call) => {
+      if (!this.#isUnreported(call) || this.#world.nowMs - call.beginMs <= REASSIGNED_MS) return false;
+      const attempts = this.callsOf(call.kind, call.name);
+      return attempts.every((each) => this.#isUnreported(each)) && attempts.at(-1)?.worker === call.worker;
+    });
   }
 
   callsOf(kind: TaskKind, name?: string): TaskCall[] {
@@ -144,11 +142,12 @@ export class TaskLog implements Observer {
   }
 
   onArrival({ from }: Rpc): void {
-    this.#reportedMs.set(from, this.#world.nowMs);
+    this.#lastHeard.set(from, { atMs: this.#world.nowMs });
   }
 
   onRequest(worker: SimNode): void {
-    this.#reportedMs.delete(worker);
+    const heard = this.#lastHeard.get(worker);
+    if (heard !== undefined) heard.hasUsedFile = true;
   }
 
   onStop(worker: SimNode): void {
@@ -208,7 +207,7 @@ export class TaskLog implements Observer {
   }
 
   #requireFirst(worker: SimNode, kind: TaskKind, name: string): void {
-    const first = this.callsOf(kind, name).find((call) => !this.#isAbandoned(call) && !this.excused.has(call.worker));
+    const first = this.callsOf(kind, name).find((call) => !this.#mayBeAbandoned(call) && !this.excused.has(call.worker));
     if (first === undefined || this.excused.has(worker)) return;
     const what = `${kind} of '${name}'`;
     throw new PropertyViolated(runOnce, {
@@ -223,11 +222,16 @@ export class TaskLog implements Observer {
     });
   }
 
-  /** Tells whether a call's worker has ended before it could report the task. Such a task has to run again. */
-  #isAbandoned({ worker, endMs }: TaskCall): boolean {
-    if (worker.isAlive) return false;
-    const reportedMs = this.#reportedMs.get(worker);
-    return endMs === undefined || reportedMs === undefined || reportedMs < endMs;
+  /** True only if the run shows it: the call has not finished, or its worker has ended and was not heard of after the call. */
+  #isUnreported({ worker, endMs }: TaskCall): boolean {
+    const heard = this.#lastHeard.get(worker);
+    return endMs === undefined || (!worker.isAlive && heard !== undefined && heard.atMs < endMs);
+  }
+
+  /** Such a task may have to run again. A request that is followed by work on a file need not have been its report. */
+  #mayBeAbandoned(call: TaskCall): boolean {
+    const heard = this.#lastHeard.get(call.worker);
+    return !call.worker.isAlive && (heard === undefined || heard.hasUsedFile || this.#isUnreported(call));
   }
 
   #wake(): void {

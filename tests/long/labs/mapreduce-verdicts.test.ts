@@ -83,6 +83,14 @@ test.each([
     { 'tasks[id].isDone = true;': 'tasks[id].isDone = id > 0;' },
     { 'mapreduce/crash': 'job completion' },
   ],
+  [
+    'no reduce phase, and workers that report their task, use a file and end',
+    {
+      'if (!tasks.every((task) => task.isDone)) return;': 'return;',
+      'await new Promise((resolve) => setTimeout(resolve, 1_000));': 'return void (await env.files.list());',
+    },
+    { 'mapreduce/partition': 'job completion' },
+  ],
   ['impatience', { '10_000': '1_500' }, { 'mapreduce/wc': 'passed', 'mapreduce/job-count': 'tasks run once' }],
   [
     'completed tasks run again',
