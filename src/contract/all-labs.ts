@@ -29,7 +29,6 @@ export const itBuilds: Rule = ALL_LABS.rule({
 
 export const noUncaughtError: Rule = ALL_LABS.rule({
   id: 'no-uncaught-error',
-  name: 'no uncaught error',
   kind: 'safety',
   sentence: 'a server’s code never ends with an error that nothing handles',
   source: {
@@ -39,7 +38,6 @@ export const noUncaughtError: Rule = ALL_LABS.rule({
 
 export const processStays: Rule = ALL_LABS.rule({
   id: 'no-exit',
-  name: 'no exit',
   kind: 'safety',
   sentence: 'a server’s code does not end its process',
   source: { instructions: ['README.md#rules-for-all-labs', 'It must not end its process'] },
@@ -47,7 +45,6 @@ export const processStays: Rule = ALL_LABS.rule({
 
 export const noDeadlock: Rule = ALL_LABS.rule({
   id: 'no-deadlock',
-  name: 'no deadlock',
   kind: 'liveness',
   sentence: 'no goroutine keeps a server from answering forever',
   source: { course: 'a test fails if a server never answers' },
@@ -55,7 +52,6 @@ export const noDeadlock: Rule = ALL_LABS.rule({
 
 export const stepsEnd: Rule = ALL_LABS.rule({
   id: 'steps-end',
-  name: 'steps end',
   kind: 'liveness',
   sentence: 'a server’s code finishes handling every timer, RPC and call',
   source: { instructions: ['README.md#rules-for-all-labs', 'So a loop that polls must sleep'] },
@@ -63,7 +59,6 @@ export const stepsEnd: Rule = ALL_LABS.rule({
 
 export const testsEnd: Rule = ALL_LABS.rule({
   id: 'tests-end',
-  name: 'tests end',
   kind: 'liveness',
   sentence: 'a test ends within its limits of virtual time and events',
   source: {
@@ -89,7 +84,6 @@ export const memorySuffices: Rule = ALL_LABS.rule({
 
 export const determinism: Rule = ALL_LABS.rule({
   id: 'determinism',
-  name: 'determinism',
   kind: 'safety',
   sentence: 'the same submission, test and seed give the same run, event for event',
   source: { instructions: ['README.md#rules-for-all-labs', 'The same seed gives the same run.'] },
@@ -114,7 +108,6 @@ export const scenarioPasses: Rule = ALL_LABS.rule({
 /** Only `--race` makes it an error. */
 export const noDataRace: Rule = ALL_LABS.rule({
   id: 'no-data-race',
-  name: 'no data race',
   kind: 'safety',
   sentence: 'of two accesses to a variable, one of them a write, one happens before the other',
   source: { paper: 'The Go Memory Model' },
@@ -132,7 +125,6 @@ export const noPanicAfterKill: Rule = ALL_LABS.rule({
 
 export const noSharedVariables: Rule = ALL_LABS.rule({
   id: 'no-shared-variables',
-  name: 'no shared variables',
   kind: 'safety',
   sentence: 'servers communicate only through RPCs',
   source: { course: 'all servers share one process up to 2025' },
@@ -141,7 +133,6 @@ export const noSharedVariables: Rule = ALL_LABS.rule({
 
 export const originalHandout: Rule = ALL_LABS.rule({
   id: 'original-handout',
-  name: 'original handout',
   kind: 'safety',
   sentence: 'a solution works with the course’s own tester, labrpc and persister',
   source: { course: 'the course grades with its own copies of these files' },

@@ -95,11 +95,13 @@ export class Contract {
     return this.#add(this.inputs, input);
   }
 
-  rule(rule: Omit<Rule, 'statement' | 'isOfContract'>): Rule {
+  /** A rule without a name is called by the words of its id. */
+  rule(rule: Omit<Rule, 'name' | 'statement' | 'isOfContract'> & { name?: string }): Rule {
     const cited = [rule.source.page, rule.source.paper].filter(Boolean).join('; ');
     return this.#add(this.rules, {
       ...(rule.kind === 'performance' && { inShortRuns: { ...LIMITS_IN_SHORT_RUNS, ...rule.weights } }),
       ...rule,
+      name: rule.name ?? rule.id.replaceAll('-', ' '),
       statement: cited === '' ? rule.sentence : `${rule.sentence} (${cited})`,
       isOfContract: true,
     });

@@ -6,7 +6,6 @@ export const REPLICATED: Contract = new Contract('replicated', 'All services on 
 
 export const commitBeforeReply: Rule = REPLICATED.rule({
   id: 'commit-before-reply',
-  name: 'commit before reply',
   kind: 'safety',
   sentence: 'a write returns only after an entry committed since its call has been applied',
   source: {
@@ -27,7 +26,6 @@ export const replication: Rule = REPLICATED.rule({
 
 export const progress: Rule = REPLICATED.rule({
   id: 'progress',
-  name: 'progress',
   kind: 'liveness',
   sentence: 'operations complete when a majority of the servers can communicate',
   source: {
@@ -63,7 +61,6 @@ export const deposedLeaderAnswers: Rule = REPLICATED.rule({
 
 export const promptReplication: Rule = REPLICATED.rule({
   id: 'prompt-replication',
-  name: 'prompt replication',
   kind: 'performance',
   isMinor: true,
   sentence: 'an operation does not wait for a heartbeat: a client completes at least three per 100 ms',
@@ -88,7 +85,6 @@ export const logIsTrimmed: Rule = REPLICATED.rule({
 /** The premise of every test of snapshots, so a waiver of the limit above does not cover it. */
 export const snapshotsAreTaken: Rule = REPLICATED.rule({
   id: 'snapshots-are-taken',
-  name: 'snapshots are taken',
   kind: 'performance',
   sentence: 'a service takes a snapshot when Raft’s state has reached maxRaftState',
   source: { instructions: ['kvraft.md#rules', 'Followers do this too.'], page: 'key/value lab' },

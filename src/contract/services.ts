@@ -31,7 +31,6 @@ export const anyString: Clause = SERVICES.input({
 
 export const linearizability: Rule = SERVICES.rule({
   id: 'linearizability',
-  name: 'linearizability',
   kind: 'safety',
   sentence: 'every operation takes effect atomically between its call and its return',
   source: {
@@ -42,7 +41,6 @@ export const linearizability: Rule = SERVICES.rule({
 
 export const freshReads: Rule = SERVICES.rule({
   id: 'no-stale-reads',
-  name: 'no stale reads',
   kind: 'safety',
   sentence: 'a get sees every write that completed before it was called',
   source: {
@@ -53,7 +51,6 @@ export const freshReads: Rule = SERVICES.rule({
 
 export const wholeValues: Rule = SERVICES.rule({
   id: 'whole-values',
-  name: 'whole values',
   kind: 'safety',
   sentence: 'a get returns exactly what the preceding puts and appends have written',
   source: {
@@ -64,7 +61,6 @@ export const wholeValues: Rule = SERVICES.rule({
 
 export const exactlyOnce: Rule = SERVICES.rule({
   id: 'exactly-once',
-  name: 'exactly once',
   kind: 'safety',
   sentence: 'a put or append takes effect once, however often its request arrives',
   source: { instructions: ['kvraft.md#rules', 'Every write takes effect exactly once.'], page: 'key/value lab' },
@@ -73,7 +69,6 @@ export const exactlyOnce: Rule = SERVICES.rule({
 
 export const durableWrites: Rule = SERVICES.rule({
   id: 'acknowledged-writes-last',
-  name: 'acknowledged writes last',
   kind: 'safety',
   sentence: 'a put or append that has returned is never lost, whichever servers fail',
   source: { instructions: ['kvraft.md#rules', 'It then survives a crash of all servers.'], paper: 'Raft §8' },
@@ -81,7 +76,6 @@ export const durableWrites: Rule = SERVICES.rule({
 
 export const everyCallReturns: Rule = SERVICES.rule({
   id: 'every-call-returns',
-  name: 'every call returns',
   kind: 'liveness',
   sentence: 'a clerk retries until it gets a reply, and then returns',
   source: {

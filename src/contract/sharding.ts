@@ -13,7 +13,6 @@ export const staleFollower: Clause = SHARDING.fault({
 
 export const shardsAreSpread: Rule = SHARDING.rule({
   id: 'shards-are-spread',
-  name: 'shards are spread',
   kind: 'safety',
   sentence: 'only its own group serves a shard: while that group is down, requests for its keys wait',
   source: { instructions: ['shardkv.md#rules', 'At most one group serves a shard at a time'], page: 'sharding lab' },
@@ -34,7 +33,6 @@ export const unaffectedShards: Rule = SHARDING.rule({
 
 export const shardDeletion: Rule = SHARDING.rule({
   id: 'shards-are-deleted',
-  name: 'shards are deleted',
   kind: 'performance',
   isMinor: true,
   sentence: 'a group keeps no data of a shard that it has migrated away',

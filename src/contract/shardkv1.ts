@@ -19,7 +19,6 @@ export const groupShutdown: Clause = SHARDKV1.fault({
 
 export const shardProgress: Rule = SHARDKV1.rule({
   id: 'progress',
-  name: 'progress',
   kind: 'liveness',
   sentence: 'an operation completes when its shard’s group has a connected majority and the shard is not migrating',
   source: {
@@ -44,7 +43,6 @@ export const shardedKnownOutcome: Rule = SHARDKV1.rule({
 
 export const configChanges: Rule = SHARDKV1.rule({
   id: 'changes-are-made',
-  name: 'changes are made',
   kind: 'safety',
   sentence: 'when changeConfigTo() has returned, the configuration with the next number is in place',
   source: {
@@ -56,7 +54,6 @@ export const configChanges: Rule = SHARDKV1.rule({
 
 export const changesEnd: Rule = SHARDKV1.rule({
   id: 'changes-end',
-  name: 'changes end',
   kind: 'liveness',
   sentence: 'a configuration change finishes once the groups involved are reachable, whichever controller started it',
   source: {
@@ -89,7 +86,6 @@ export const changeWaitsForGroups: Rule = SHARDKV1.rule({
 
 export const oneConfigPerNumber: Rule = SHARDKV1.rule({
   id: 'one-configuration-per-number',
-  name: 'one configuration per number',
   kind: 'safety',
   sentence: 'queries return proposed configurations in the order of their numbers, and only one for each number',
   source: {

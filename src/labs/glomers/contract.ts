@@ -20,7 +20,6 @@ export const wellFormed: Rule = GLOMERS.rule({
 
 export const answersRequests: Rule = GLOMERS.rule({
   id: 'requests-are-answered',
-  name: 'requests are answered',
   kind: 'liveness',
   sentence: 'nodes answer the requests of clients',
   source: { page: 'Maelstrom, availability' },
@@ -29,7 +28,6 @@ export const answersRequests: Rule = GLOMERS.rule({
 
 export const sameEcho: Rule = GLOMERS.rule({
   id: 'same-echo',
-  name: 'same echo',
   kind: 'safety',
   sentence: 'a node replies to echo with the string that it received',
   source: { page: 'Gossip Glomers, echo' },
@@ -38,7 +36,6 @@ export const sameEcho: Rule = GLOMERS.rule({
 
 export const distinctIds: Rule = GLOMERS.rule({
   id: 'unique-ids',
-  name: 'unique ids',
   kind: 'safety',
   sentence: 'no id is generated twice, on one node or across nodes',
   source: { page: 'Gossip Glomers, unique ids' },
@@ -47,7 +44,6 @@ export const distinctIds: Rule = GLOMERS.rule({
 
 export const nothingInvented: Rule = GLOMERS.rule({
   id: 'nothing-invented',
-  name: 'nothing invented',
   kind: 'safety',
   sentence: 'clients read only values that a client has sent',
   source: { course: 'Maelstrom’s checkers reject a value that nobody has sent' },
@@ -56,7 +52,6 @@ export const nothingInvented: Rule = GLOMERS.rule({
 
 export const reachesAll: Rule = GLOMERS.rule({
   id: 'eventual-delivery',
-  name: 'eventual delivery',
   kind: 'liveness',
   sentence: 'a value that one node has accepted reaches every node once the network works',
   source: { page: 'Gossip Glomers' },
@@ -65,7 +60,6 @@ export const reachesAll: Rule = GLOMERS.rule({
 
 export const efficientBroadcast: Rule = GLOMERS.rule({
   id: 'efficient-broadcast',
-  name: 'efficient broadcast',
   kind: 'performance',
   sentence: 'messages per operation and latencies stay below the targets',
   source: { page: 'Gossip Glomers, efficient broadcast' },
@@ -74,7 +68,6 @@ export const efficientBroadcast: Rule = GLOMERS.rule({
 
 export const rightSum: Rule = GLOMERS.rule({
   id: 'counter-converges',
-  name: 'counter converges',
   kind: 'safety',
   sentence: 'in the end every node reads the sum of all additions',
   source: { page: 'Gossip Glomers, counter' },
@@ -83,7 +76,6 @@ export const rightSum: Rule = GLOMERS.rule({
 
 export const oneLog: Rule = GLOMERS.rule({
   id: 'one-log-for-each-key',
-  name: 'one log for each key',
   kind: 'safety',
   sentence: 'each message has a unique offset, and polls return messages in order and without gaps',
   source: { page: 'Maelstrom' },
@@ -92,7 +84,6 @@ export const oneLog: Rule = GLOMERS.rule({
 
 export const isolated: Rule = GLOMERS.rule({
   id: 'isolation',
-  name: 'isolation',
   kind: 'safety',
   sentence: 'a transaction executes its operations in order, and satisfies the test’s consistency model',
   source: { paper: 'Adya 1999' },
@@ -101,7 +92,6 @@ export const isolated: Rule = GLOMERS.rule({
 
 export const linearizableKeys: Rule = GLOMERS.rule({
   id: 'linearizable-keys',
-  name: 'linearizable keys',
   kind: 'safety',
   sentence: 'every request takes effect atomically between its invocation and its reply',
   source: { paper: 'Herlihy & Wing 1990' },

@@ -18,7 +18,6 @@ export const oneAtATime: Rule = KVAPPEND.rule({
 
 export const memoryIsFreed: Rule = KVAPPEND.rule({
   id: 'memory-is-freed',
-  name: 'memory is freed',
   kind: 'performance',
   isMinor: true,
   sentence: 'the server keeps the values, and only what it needs to answer a retry',

@@ -15,7 +15,6 @@ SHARDKV.input({
 
 export const shardProgress: Rule = SHARDKV.rule({
   id: 'progress',
-  name: 'progress',
   kind: 'liveness',
   sentence:
     'an operation completes when its shard’s group and the controller each have a connected majority, whatever configurations came before',
@@ -42,7 +41,6 @@ export const giverKeepsServing: Rule = SHARDKV.rule({
 
 export const handoverSafety: Rule = SHARDKV.rule({
   id: 'safe-handover',
-  name: 'safe handover',
   kind: 'safety',
   sentence: 'a shard is never lost in transit: its old owner keeps it until the new one has committed it',
   source: {

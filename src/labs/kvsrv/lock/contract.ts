@@ -11,7 +11,6 @@ LOCK.input({
 
 export const mutualExclusion: Rule = LOCK.rule({
   id: 'mutual-exclusion',
-  name: 'mutual exclusion',
   kind: 'safety',
   sentence: 'at most one client holds a lock',
   source: { instructions: ['lock.md#rules', 'At most one client holds a lock.'], page: 'key/value server lab' },
