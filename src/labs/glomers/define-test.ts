@@ -7,7 +7,7 @@ import type { LabTest, PreparedTest, TestFacts } from '../../testkit/lab-test/la
 import { formatCost } from '../../testkit/lab-test/observations/maelstrom-words.ts';
 import { Client } from './client.ts';
 import { efficientBroadcast } from './contract.ts';
-import { expectAnswers, expectEachTypeAnswered } from './expect-answers.ts';
+import { expectAnswers, expectEachTypeAnswered } from './exchange.ts';
 import type { Flags } from './flags.ts';
 import { isHealed, partitionNodes } from './partitions.ts';
 import { Router } from './router.ts';

@@ -2,25 +2,32 @@ import { inAscii } from '../../base/in-ascii.ts';
 import { log } from '../../base/portable-math.ts';
 import type { RandomStream } from '../../base/random.ts';
 import { shownLine } from '../../base/shown-text.ts';
-import { ONE_WAY } from '../../harness/network/rpc.ts';
+import { ONE_WAY, type Rpc } from '../../harness/network/rpc.ts';
 import { STANDALONE } from '../../harness/nodes/protocol.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import { evidence, type Sighting } from '../../testkit/lab-test/evidence.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { type OutputFlaw, wordsOfFlaw } from '../../testkit/lab-test/observations/glomers.ts';
-import { formatValue, typeOf } from '../../testkit/lab-test/observations/maelstrom-words.ts';
-import { type Body, type Message, writeExactly } from '../../testkit/lab-test/observed-run/maelstrom-message.ts';
+import { formatBody, formatValue, typeOf } from '../../testkit/lab-test/observations/maelstrom-words.ts';
+import {
+  type Body,
+  isInteger,
+  type Message,
+  messageOf,
+  parseLine,
+  writeExactly,
+} from '../../testkit/lab-test/observed-run/maelstrom-message.ts';
 import { PIPE_MS } from '../../testkit/lab-test/observed-run/recorded-exchanges.ts';
-import { Bounces } from './bounces.ts';
 import { wellFormed } from './contract.ts';
-import { readMessage } from './read-message.ts';
 import { makeServices, type Service } from './services.ts';
 import type { Settings } from './settings.ts';
 
 /** Limit of the lines between nodes that are kept to explain a loss. */
 const KEPT_CHARS_MAX = 40_000_000;
 const LOGGED_CHARS_MAX = 10_000;
+const BOUNCES_MAX = 1_000;
+const FIELDS = ['src', 'dest', 'body', 'id'];
 /** Some programs open a log in the home of their user. */
 const ENVIRONMENT = { HOME: '/home/node', USER: 'node' };
 
@@ -51,15 +58,16 @@ export class Router {
   readonly #lastArrivalMs = new Map<string, number>();
   /** Messages that wait for a node which has not got `init` yet. */
   readonly #early: Map<SimNode, Message[]>;
-  readonly #bounces: Bounces;
+  /** A line on its way → the number of replies in the row that it ends. */
+  readonly #bounces = new Map<string, number>();
   /** A node → the step since which its standard output has a line without an end. */
   readonly #unended = new Map<SimNode, { event: number; atMs: number }>();
   #keptChars = 0;
+  #arrival: { rpc: Rpc; event: number } | undefined;
 
   constructor(world: World, settings: Settings) {
     this.#world = world;
     this.#settings = settings;
-    this.#bounces = new Bounces(world);
     this.#random = world.stream('pipes');
     this.#services = makeServices(world.stream('services'));
     this.nodes = settings.nodes.map((name, i) =>
@@ -72,8 +80,11 @@ export class Router {
         if (topic === 'unended') this.#unended.set(node, { event: world.event, atMs: world.nowMs });
         else this.#route(node, JSON.parse(json));
       },
+      onArrival: (rpc) => {
+        this.#arrival = { rpc, event: world.event };
+        this.#log(rpc.to.spec.name, 'gets', rpc.args);
+      },
     });
-    if (settings.logs.gets) world.observers.add({ onArrival: ({ to, args }) => this.#log(to.spec.name, 'gets', args) });
   }
 
   pipeMs(): number {
@@ -142,8 +153,30 @@ export class Router {
     network.updateLink(node.id, to.id, { latencyMs: [delayMs, delayMs] });
     // The arguments of an RPC reach a Go program with one byte for each character.
     const args = inAscii(line);
-    this.#bounces.count(message, args);
+    this.#countBounce(message, args);
     network.send(node, ONE_WAY, to, methodOf(message.body), args);
+  }
+
+  /**
+   * Finds a reply that two nodes send to and fro for ever, such as the error for an unknown type. Each such reply makes
+   * thousands of events in a virtual second, so the run would take many minutes.
+   */
+  #countBounce({ dest, body }: Message, line: string): void {
+    if (body.in_reply_to === undefined || this.#arrival?.event !== this.#world.event) return;
+    const { rpc, event } = this.#arrival;
+    if (rpc.method !== body.type || rpc.from.spec.name !== dest) return;
+    const count = (this.#bounces.get(rpc.args) ?? 0) + 1;
+    this.#bounces.delete(rpc.args);
+    this.#bounces.set(line, count);
+    if (count < BOUNCES_MAX) return;
+    throw new PropertyViolated(wellFormed, {
+      kind: 'reply-loop',
+      node: rpc.to.spec.name,
+      other: dest,
+      count,
+      last: formatBody(body),
+      evidence: [evidence('mistake', { event, node: rpc.to }, `answers ${typeOf(body)} with ${typeOf(body)}`)],
+    });
   }
 
   #ask(node: SimNode, service: Service, { src, dest, body }: Message): void {
@@ -194,4 +227,20 @@ export class Router {
 
 function methodOf({ type }: Body): string {
   return typeof type === 'string' && /^[\w-]{1,60}$/.test(type) ? type : 'message';
+}
+
+/** Reads a line of a node's standard output. @see the schema Message in Maelstrom's net.clj */
+function readMessage(line: string): (Message & { id?: unknown }) | OutputFlaw {
+  const fields = parseLine(line);
+  const { id = 0 } = fields ?? {};
+  if (fields === undefined && areJoined(line)) return { flaw: 'joined', line: shownLine(line) };
+  if (fields === undefined || messageOf(fields) === undefined) return { flaw: 'no message', line: shownLine(line) };
+  const extra = Object.keys(fields).find((name) => !FIELDS.includes(name));
+  if (extra !== undefined) return { flaw: 'field', line: shownLine(line), field: formatValue(extra) };
+  return isInteger(id) ? (fields as unknown as Message) : { flaw: 'id', line: shownLine(line) };
+}
+
+function areJoined(line: string): boolean {
+  const parted = line.replaceAll(/\}\s*\{/g, '},{');
+  return parted !== line && parseLine(`{"all":[${parted}]}`) !== undefined;
 }

@@ -1,8 +1,7 @@
 import type { RandomStream } from '../../base/random.ts';
 import type { Rule } from '../../contract/contract.ts';
 import type { Body } from '../../testkit/lab-test/observed-run/maelstrom-message.ts';
-import type { Client, ClientScene } from './client.ts';
-import type { ReplyForms } from './reply-form.ts';
+import type { Client, ClientScene, ReplyForms } from './client.ts';
 import type { Settings } from './settings.ts';
 
 /** Time that Maelstrom gives the nodes between the last request and the final reads. */

@@ -1,12 +1,18 @@
-import { KvHistory, type KvInput } from '../../checker/kv-history.ts';
+import { accept, type KvOutput, kvModel, type Model, reject } from 'porcupine-ts';
+import { checkLinearizable, shortestIllegalPast } from '../../checker/check-linearizable.ts';
+import { KvHistory, type KvInput, type KvOperation } from '../../checker/kv-history.ts';
+import { wrongRead } from '../../checker/wrong-read.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import type { OperationEvents } from '../../testkit/key-value/kv-evidence.ts';
 import { OneServer } from '../../testkit/key-value/one-server.ts';
+import { DURING_RUN } from '../../testkit/lab-test/during-run.ts';
+import { evidence } from '../../testkit/lab-test/evidence.ts';
+import { Inconclusive, PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import { anomalyIn, showEnd, showOperation } from '../../testkit/lab-test/observations/anomalies.ts';
 import { namedCall } from '../../testkit/lab-test/observations/calls.ts';
 import { cut } from '../../testkit/lab-test/observations/queries.ts';
 import { oneAtATime } from './contract.ts';
-import { expectAppendsLinearizable } from './expect-linearizable.ts';
 
 /** A submission's clerk. Its results go into the history, which judges them. */
 export interface AppendClerk {
@@ -61,4 +67,52 @@ export class KvappendCluster extends OneServer {
     history.return(call, output, world.nowMs, events);
     return output;
   }
+}
+
+/** People do not read more operations than this. */
+const SHOWN_MAX = 6;
+
+/** A store whose appends return the old value. These outputs leave the search few orders to try. */
+const MODEL: Model<string, KvInput, KvOutput> = {
+  name: 'kv with old values',
+  init: kvModel.init,
+  step(state, input, output) {
+    if (output !== undefined && output !== state) return reject(`the value is ${showEnd(state)}`);
+    if (input.op === 'get') return accept(state);
+    return accept(input.op === 'put' ? input.value : state + input.value);
+  },
+  partitionKey: ({ key }) => key,
+  stateKey: (state) => state,
+};
+
+/** @throws PropertyViolated when the history is not linearizable, and Inconclusive when the checker cannot tell. */
+function expectAppendsLinearizable(operations: readonly KvOperation[]): void {
+  const verdict = checkLinearizable(MODEL, operations);
+  if (verdict.outcome === 'ok') return;
+  if (verdict.outcome === 'unknown') throw new Inconclusive(DURING_RUN.hardHistory, oneAtATime, verdict.reason);
+  const { wrong, others } = shortestIllegalPast(MODEL, operations);
+  const seen = [...others.filter(({ returnAt }) => returnAt !== undefined), wrong];
+  const { op, key } = wrong.input;
+  const shown = seen.filter(({ input }) => input.key === key).slice(-SHOWN_MAX);
+  const { answer, returned } = wrong.metadata as OperationEvents;
+  const output = wrong.output ?? '';
+  const hasOwnText = wrong.input.op === 'append' && wrong.input.value !== '' && output.includes(wrong.input.value);
+  const own = wrongRead(operations, wrong);
+  // Only a later value tells whether a retry was executed again, or has only got the wrong reply.
+  const last = operations.findLast(({ input, output }) => input.key === key && output?.includes(wrong.output ?? ''));
+  const later = last && wrongRead(operations, last);
+  const proved = later?.kind === 'twice' ? later : own;
+  const anomaly = proved?.kind ?? (hasOwnText ? 'own-text' : 'no-order');
+  const all = new Set([...shown, proved?.write, proved?.read]);
+  throw new PropertyViolated(oneAtATime, {
+    ...anomalyIn(
+      operations.filter((operation) => all.has(operation)),
+      anomaly,
+      proved?.read.input.op,
+    ),
+    remarks: [{ text: `the first impossible result is that of ${showOperation(wrong)}`, isSummary: true }],
+    evidence: [
+      evidence('mistake', answer ?? returned, `answers the ${op} of ${wrong.clientId} with ${showEnd(output)}`),
+    ],
+  });
 }

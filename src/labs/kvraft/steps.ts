@@ -3,6 +3,7 @@ import { progress } from '../../contract/replicated.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { asKeys, ODD_TEXTS } from '../../testkit/key-value/everyday-texts.ts';
 import type { KvClerk } from '../../testkit/key-value/kv-clerk.ts';
+import { expectSizes } from '../../testkit/key-value/sizes.ts';
 import { asJson, namedCall } from '../../testkit/lab-test/observations/calls.ts';
 import { deafen } from '../../testkit/servers/lose-answers.ts';
 import type { KvCluster } from './cluster.ts';
@@ -58,11 +59,12 @@ export async function appendUnanswered(
   };
 }
 
-/** Makes the log so long that the servers must trim everything before. */
+/** Makes the log so long that the servers must trim everything before, and expects that they do. */
 export async function fillLog(cluster: KvCluster, clerk: KvClerk): Promise<void> {
   for (let i = 0; i < FILLERS; i++) {
     await cluster.soon(clerk.put(`filler ${i % 3}`, String(i).padEnd(FILLER_CHARS, '.')));
   }
+  expectSizes(cluster);
 }
 
 /** Writes every odd text once as a key and once as a value. A key that nobody has written is empty. */

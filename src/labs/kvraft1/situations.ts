@@ -1,7 +1,7 @@
 import { knownOutcome } from '../../contract/kvsrv.ts';
 import { linearizability } from '../../contract/services.ts';
+import type { World } from '../../harness/world.ts';
 import { situation } from '../../testkit/fault-points/situation.ts';
-import type { GenericOptions } from '../../testkit/key-value/generic-title.ts';
 import { Burst, keepBusy, splitAtRandom } from '../../testkit/key-value/keep-busy.ts';
 import { AROUND_CONFIRMATION } from '../../testkit/key-value/read-around-confirmation.ts';
 import { ELECTION_MS } from '../../testkit/key-value/service-group.ts';
@@ -13,14 +13,10 @@ import { background } from '../../testkit/lab-test/background.ts';
 import type { ShortRuns } from '../../testkit/lab-test/lab-test.ts';
 import { crashAllFor } from '../../testkit/servers/group-steps.ts';
 import type { Kvraft1Cluster } from './cluster.ts';
+import type { GenericTestOptions } from './generic-test.ts';
 import { KVRAFT1 } from './lab.ts';
 
-interface Disturbances extends Pick<GenericOptions, 'clients' | 'partitions'> {
-  /** Do all servers crash in every round, while clients wait for answers? */
-  crashes?: boolean;
-  /** The number of keys among which clients choose; absent: one, which all of them write. */
-  keys?: number;
-}
+type Disturbances = GenericTestOptions & { clients: number };
 
 const ROUNDS = 2;
 const ROUND_MS = 2_500;
@@ -32,7 +28,7 @@ async function disturbUnderLoad(cluster: Kvraft1Cluster, options: Disturbances):
   const reader = cluster.clerk();
   for (let round = 0; round < ROUNDS; round++) {
     const burst = new Burst();
-    const clients = clerks.map((clerk, client) => work(clerk, `${client} ${round}`, { cluster, burst, keys }));
+    const clients = clerks.map((clerk, client) => work(cluster.world, clerk, `${client} ${round}`, burst, keys));
     const allDone = background(Promise.all(clients));
     const busy = { burst, forMs: ROUND_MS / 2 };
     const disturbed = partitions ? { ...busy, disturb: () => splitAtRandom(cluster) } : busy;
@@ -52,15 +48,9 @@ async function disturbUnderLoad(cluster: Kvraft1Cluster, options: Disturbances):
   }
 }
 
-interface Round {
-  cluster: Kvraft1Cluster;
-  burst: Burst;
-  keys: number;
-}
-
 /** One client. It puts over the version that it has seen last, and looks again when that was refused. @param name makes its values unique. */
-async function work(clerk: VersionedClerk, name: string, { cluster, burst, keys }: Round): Promise<void> {
-  const random = cluster.world.stream(`client ${name}`);
+async function work(world: World, clerk: VersionedClerk, name: string, burst: Burst, keys: number): Promise<void> {
+  const random = world.stream(`client ${name}`);
   const versions = new Map<string, number>();
   for (let n = 0; await burst.turn(); n++) {
     const key = `k${keys === 1 ? 0 : random.int(0, keys - 1)}`;
@@ -76,7 +66,7 @@ async function work(clerk: VersionedClerk, name: string, { cluster, burst, keys 
 
 /** The course's clients have finished before its tests partition or crash the servers. These clients have not. */
 function underLoad(maxRaftState: number): ShortRuns[] {
-  const run = (what: string, options: Disturbances & { isUnreliable?: boolean }) =>
+  const run = (what: string, options: Disturbances) =>
     situation(KVRAFT1, {
       ...options,
       what: `clients put and get in bursts, while ${what}`,

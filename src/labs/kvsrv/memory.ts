@@ -7,17 +7,13 @@ export const CLERKS = 2_000;
 export const KEPT_PER_CLERK = 0.1;
 
 /** Lets a crowd of clerks write the key `k`, which must be new. @returns the number of new entries in the server's tables. */
-export async function keptForCrowd(
-  cluster: KvsrvCluster,
-  wait: (puts: Promise<string | undefined>) => Promise<string | undefined> = (puts) => cluster.soon(puts),
-  clerks: number = CLERKS,
-): Promise<number> {
+export async function keptForCrowd(cluster: KvsrvCluster, clerks = CLERKS, withinMs?: number): Promise<number> {
   const { server, world } = cluster;
   const crowd = cluster.addClient('crowd', 'kvsrvCrowd');
   const countKept = async () => Number(await world.call(server, 'countKept', []));
   const before = await countKept();
   // All of them write one key, so only what is kept of clients or requests can grow.
-  const succeeded = await wait(world.call(crowd, 'put', [clerks]));
+  const succeeded = await cluster.soon(world.call(crowd, 'put', [clerks]), withinMs);
   if (succeeded !== String(clerks)) {
     cluster.fail(everyCallReturns, {
       kind: 'crowd-refused',

@@ -1,11 +1,16 @@
 import type { Rule } from '../../contract/contract.ts';
-import { oneReducePerKey } from '../../contract/mapreduce.ts';
-import type { SharedFolder } from '../../harness/storage/file-operation.ts';
-import type { Evidence } from '../../testkit/lab-test/evidence.ts';
+import { oneReducePerKey, stableOutput } from '../../contract/mapreduce.ts';
+import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import type { Observer } from '../../harness/observer.ts';
+import { parseFileOperation, type SharedFolder } from '../../harness/storage/file-operation.ts';
+import type { World } from '../../harness/world.ts';
+import { evidence } from '../../testkit/lab-test/evidence.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import { type FileChange, showChange } from '../../testkit/lab-test/observations/job-output.ts';
 import type { Difference, Moment } from '../../testkit/lab-test/observations/job-state.ts';
-import { keyOf, outputsAmong, sortedLinesOf } from '../../testkit/lab-test/observations/output-files.ts';
+import { isOutputName, keyOf, outputsAmong, sortedLinesOf } from '../../testkit/lab-test/observations/output-files.ts';
 import { cut } from '../../testkit/lab-test/observations/queries.ts';
+import type { TaskLog } from './task-log.ts';
 
 /** A job's output, as the Go script reads it: `sort mr-out* | grep .` */
 export class JobOutput {
@@ -14,11 +19,10 @@ export class JobOutput {
   #judged: { text?: string; isComplete: boolean } = { isComplete: false };
   /** The sorted lines of a sequential run. */
   readonly expected: readonly string[];
-  readonly #witness: (key: string) => readonly Evidence[];
+  readonly #tasks: TaskLog;
 
-  /** @param witness tells who made the output of a key. */
-  constructor(files: SharedFolder, expected: readonly string[], witness: (key: string) => readonly Evidence[]) {
-    this.#witness = witness;
+  constructor(files: SharedFolder, expected: readonly string[], tasks: TaskLog) {
+    this.#tasks = tasks;
     this.#files = files;
     this.expected = expected;
   }
@@ -62,7 +66,7 @@ export class JobOutput {
       moment,
       output: this.difference,
       subject: key,
-      evidence: this.#witness(key),
+      evidence: this.#tasks.lastBegun('reduce', key),
     });
   }
 
@@ -85,7 +89,7 @@ export class JobOutput {
             second: name,
             count: lines.filter((each) => keyOf(each) === key).length,
             subject: key,
-            evidence: this.#witness(key),
+            evidence: this.#tasks.lastBegun('reduce', key),
           });
         }
         seen.set(key, name);
@@ -100,4 +104,62 @@ export class JobOutput {
     const extra = [...found].filter((line) => !wanted.has(line));
     return { missing, extra, key: keyOf(missing[0] ?? extra[0] ?? '') };
   }
+}
+
+interface Publication {
+  worker: SimNode;
+  atMs: number;
+  event: number;
+  lines: readonly string[];
+}
+
+/**
+ * Watches every output file from the rename that publishes it. No task may publish another output than the first time;
+ * a slow worker publishes the same one again. It must observe the world after `files`, which carry an operation out.
+ */
+export function watchPublished(world: World, files: SharedFolder): Observer {
+  const publications = new Map<string, Publication>();
+
+  /** @throws PropertyViolated if the file has been published. */
+  function expectUnpublished(name: string, node: SimNode, change: FileChange): void {
+    const before = publications.get(name);
+    if (before === undefined) return;
+    const { worker, atMs, event, lines } = before;
+    throw new PropertyViolated(stableOutput, {
+      kind: 'file-changed',
+      name,
+      completed: { node: worker.spec.name, event, atMs, lines: lines.length },
+      node: node.spec.name,
+      change,
+      event: world.event,
+      evidence: [
+        evidence('before', { node: worker, event }, `published ${name}`),
+        evidence('mistake', { node, event: world.event }, showChange(name, change)),
+      ],
+    });
+  }
+
+  function publish(worker: SimNode, name: string): void {
+    const text = isOutputName(name) ? files.read(name) : undefined;
+    if (text === undefined) return;
+    const lines = sortedLinesOf(text);
+    if (publications.get(name)?.lines.join('\n') !== lines.join('\n'))
+      expectUnpublished(name, worker, { does: 'replace', lines: lines.length });
+    publications.set(name, { worker, atMs: world.nowMs, event: world.event, lines });
+  }
+
+  return {
+    device: 'files',
+    onRequest(worker, _requestId, method, args) {
+      // The worker was killed before the operation began.
+      if (!worker.isAlive) return;
+      const { operation, first, second, at } = parseFileOperation(method, args);
+      // Whoever opened the file earlier may write the same into it: that changes nothing.
+      if ((operation === 'write' && at === undefined) || operation === 'remove')
+        expectUnpublished(first, worker, { does: operation });
+      if (operation !== 'rename') return;
+      if (second !== first) expectUnpublished(first, worker, { does: operation, to: cut(second) });
+      publish(worker, second);
+    },
+  };
 }

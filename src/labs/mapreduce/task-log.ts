@@ -207,7 +207,9 @@ export class TaskLog implements Observer {
   }
 
   #requireFirst(worker: SimNode, kind: TaskKind, name: string): void {
-    const first = this.callsOf(kind, name).find((call) => !this.#mayBeAbandoned(call) && !this.excused.has(call.worker));
+    const first = this.callsOf(kind, name).find(
+      (call) => !this.#mayBeAbandoned(call) && !this.excused.has(call.worker),
+    );
     if (first === undefined || this.excused.has(worker)) return;
     const what = `${kind} of '${name}'`;
     throw new PropertyViolated(runOnce, {

@@ -83,6 +83,8 @@ export class ShardKvCluster extends Cluster {
   readonly ctrlers: CtrlerCluster;
   readonly admin: CtrlerClerk;
   readonly groups: ReadonlyMap<Gid, ServerGroup>;
+  /** Server → its group. */
+  readonly gidOf = new Map<SimNode, Gid>();
   readonly history = new KvHistory();
   /** The groups that have ever joined. */
   readonly joined = new Set<Gid>();
@@ -113,12 +115,7 @@ export class ShardKvCluster extends Cluster {
     const logs = [...this.groups.values()].map(({ log }) => log);
     this.#commits = observingBeyondCourse(world, 'further check', new CommitCheck(world, logs));
     this.#answers = new AnswerLog(world, logs);
-    const servers = [...this.groups].map(([gid, group]) => [gid, group.servers] as const);
-    this.#owners = observingBeyondCourse(
-      world,
-      'further check',
-      new ShardOwners({ now: () => world.nowMs, history: this.history, groups: servers }),
-    );
+    this.#owners = observingBeyondCourse(world, 'further check', new ShardOwners(world, this.history, this.gidOf));
     for (const observer of [this.#commits, this.#answers, this.#owners]) world.observers.add(observer);
     this.admin = this.ctrlers.clerk('admin');
     this.#firstClerk = options.hasMainClerk ? this.clerk() : undefined;
@@ -287,6 +284,7 @@ export class ShardKvCluster extends Cluster {
     const nodes = names.map((name, me) =>
       this.world.addNode({ name, program: 'shardkv', options: { ...options, me } satisfies ShardKVOptions }),
     );
+    for (const node of nodes) this.gidOf.set(node, gid);
     return new ServerGroup(this.world, nodes, { whole: this });
   }
 }

@@ -1,6 +1,6 @@
 import { durableWrites, linearizability } from '../../contract/services.ts';
 import { shardDeletion, shardsAreSpread, unaffectedShards } from '../../contract/sharding.ts';
-import { background, expectSizes, type ServerGroup, TestList, within } from '../../testkit/verbs.ts';
+import { background, expectSizes, TestList, within } from '../../testkit/verbs.ts';
 import { appendToOwnKey, ClientLoad, type Step } from './client-load.ts';
 import { read, type ShardKvCluster } from './cluster.ts';
 import { shardProgress } from './contract.ts';
@@ -118,32 +118,29 @@ tests.add('miss-change', {
   maxRaftState: 1000,
   minimum: { operations: 10 * KEYS, faults: { crash: 6, restart: 6 } },
   async run({ cluster }) {
+    const ofEachGroup = (me: number) => [...cluster.groups.values()].map(({ servers }) => servers[me]!);
     await cluster.join(100);
     const known = await putKeys(cluster, { bytes: 20, appendBytes: 20 });
     await known.check();
 
     await cluster.join(101);
-    ofEachGroup((group) => group.crash(group.servers[0]!));
+    cluster.crash(...ofEachGroup(0));
     await cluster.join(102);
     await cluster.leave(101);
     await cluster.leave(100);
     await known.checkAndAppend();
     await cluster.join(101);
     await known.checkAndAppend();
-    ofEachGroup((group) => group.restart(group.servers[0]!));
+    cluster.restart(...ofEachGroup(0));
     await known.checkAndAppend();
     await cluster.sleep(2_000);
 
-    ofEachGroup((group) => group.crash(group.servers[1]!));
+    cluster.crash(...ofEachGroup(1));
     await cluster.join(100);
     await cluster.leave(102);
     await known.checkAndAppend();
-    ofEachGroup((group) => group.restart(group.servers[1]!));
+    cluster.restart(...ofEachGroup(1));
     await known.check();
-
-    function ofEachGroup(act: (group: ServerGroup) => void): void {
-      for (const group of cluster.groups.values()) act(group);
-    }
   },
 });
 

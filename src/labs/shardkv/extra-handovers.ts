@@ -149,6 +149,8 @@ tests.add('crossing-moves', {
 });
 
 const CROSSING_HANDOVERS_ROUNDS = 4;
+/** A group takes a configuration in this time, and hands over a shard where it can. */
+const HANDOVER_MS = 400;
 
 tests.add('crossing-handovers', {
   title: 'two groups that exchange shards recover from lost replies',
@@ -157,8 +159,6 @@ tests.add('crossing-handovers', {
   groups: 2,
   minimum: { operations: (2 * CROSSING_HANDOVERS_ROUNDS + 1) * KEYS, faults: { cut: 2 * CROSSING_HANDOVERS_ROUNDS } },
   async run({ cluster }) {
-    /** A group takes a configuration in this time, and hands over a shard where it can. */
-    const HANDOVER_MS = 400;
     await cluster.join(100, 101);
     const known = await putKeys(cluster);
     const [first, second] = [[...(await cluster.shardsOf(100))], [...(await cluster.shardsOf(101))]];
@@ -273,8 +273,6 @@ tests.add('outdated-copy', {
   groups: 2,
   minimum: { operations: 5 * LATE.length, faults: { 'link-quality': 2 * LATE.length, cut: 2 * LATE.length } },
   async run({ cluster }) {
-    /** A group takes a configuration in this time, and hands over a shard where it can. */
-    const HANDOVER_MS = 400;
     const { world } = cluster;
     await cluster.join(100, 101);
     const known = new KnownKeys(cluster, 1);

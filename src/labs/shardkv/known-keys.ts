@@ -13,7 +13,7 @@ export async function putKeys(
   cluster: ShardKvCluster,
   { count = KEYS, bytes = 5, appendBytes = 5 } = {},
 ): Promise<KnownKeys> {
-  const known = new KnownKeys(cluster, count, { appendBytes });
+  const known = new KnownKeys(cluster, count, appendBytes);
   await known.put(bytes);
   return known;
 }
@@ -28,7 +28,7 @@ export class KnownKeys {
   readonly #appendBytes: number;
 
   /** The keys are '0', '1' and so on. */
-  constructor(cluster: ShardKvCluster, count = KEYS, { appendBytes = 5 } = {}) {
+  constructor(cluster: ShardKvCluster, count = KEYS, appendBytes = 5) {
     this.#appendBytes = appendBytes;
     this.#cluster = cluster;
     this.#clerk = cluster.mainClerk();
@@ -76,7 +76,7 @@ export class KnownKeys {
     }
   }
 
-  async #check(key: string, property = shardProgress): Promise<void> {
+  async #check(key: string, property: Rule): Promise<void> {
     const value = await this.#cluster.soon(this.#clerk.get(key), property);
     // The checker knows what is wrong with a wrong value, so the test need not go on with it.
     if (value !== this.#values.get(key)) this.#cluster.expectLinearizable();

@@ -23,13 +23,6 @@ interface Stint {
   sinceMs: number;
 }
 
-export interface ShardOwnersOptions {
-  now: () => number;
-  /** The history of all clerks. */
-  history: KvHistory;
-  groups: Iterable<readonly [gid: number, servers: readonly SimNode[]]>;
-}
-
 /**
  * At most one group serves a shard at a time. If several groups served a shard, one operation after the other in real
  * time, the shard has changed hands each time, and there was a configuration for each change.
@@ -38,17 +31,17 @@ export interface ShardOwnersOptions {
  * no other operation. Operations that overlap say nothing about the order of their groups, and are left out.
  */
 export class ShardOwners implements Observer {
-  readonly #groupOf = new Map<SimNode, number>();
+  readonly #gidOf: ReadonlyMap<SimNode, number>;
   readonly #activities = new Map<SimNode, Activity>();
   readonly #stints = new Map<number, Stint[]>();
-  readonly #now: () => number;
+  readonly #clock: { readonly nowMs: number };
   readonly #history: KvHistory;
   #changes = 0;
 
-  constructor({ now, history, groups }: ShardOwnersOptions) {
-    this.#now = now;
+  constructor(clock: { readonly nowMs: number }, history: KvHistory, gidOf: ReadonlyMap<SimNode, number>) {
+    this.#clock = clock;
     this.#history = history;
-    for (const [gid, servers] of groups) for (const server of servers) this.#groupOf.set(server, gid);
+    this.#gidOf = gidOf;
   }
 
   /** Somebody asks the controller for a new configuration. */
@@ -57,13 +50,13 @@ export class ShardOwners implements Observer {
   }
 
   onSend({ from, to }: Rpc): void {
-    if (this.#groupOf.has(from) || !this.#groupOf.has(to)) return;
-    this.#activityOf(from).firstRequestMs ??= this.#now();
+    if (this.#gidOf.has(from) || !this.#gidOf.has(to)) return;
+    this.#activityOf(from).firstRequestMs ??= this.#clock.nowMs;
   }
 
   onReply({ from, to }: Rpc): void {
-    const gid = this.#groupOf.get(to);
-    if (gid !== undefined && !this.#groupOf.has(from)) this.#activityOf(from).repliers.add(gid);
+    const gid = this.#gidOf.get(to);
+    if (gid !== undefined && !this.#gidOf.has(from)) this.#activityOf(from).repliers.add(gid);
   }
 
   onReturn(clerk: SimNode, _method: string, args: string): void {
@@ -84,7 +77,7 @@ export class ShardOwners implements Observer {
     this.#stints.set(shard, stints);
     const last = stints.at(-1);
     if (last?.gid === gid || (last !== undefined && requestedMs <= last.sinceMs)) return;
-    stints.push({ gid, sinceMs: this.#now() });
+    stints.push({ gid, sinceMs: this.#clock.nowMs });
     if (stints.length <= this.#changes) return;
     throw new PropertyViolated(shardsAreSpread, {
       kind: 'too-many-owners',
@@ -95,11 +88,8 @@ export class ShardOwners implements Observer {
   }
 
   #activityOf(clerk: SimNode): Activity {
-    let activity = this.#activities.get(clerk);
-    if (activity === undefined) {
-      activity = { firstRequestMs: undefined, repliers: new Set(), isMixed: false };
-      this.#activities.set(clerk, activity);
-    }
+    const activity = this.#activities.get(clerk) ?? { firstRequestMs: undefined, repliers: new Set(), isMixed: false };
+    this.#activities.set(clerk, activity);
     return activity;
   }
 }

@@ -1,7 +1,6 @@
 import { known } from '../../base/assert.ts';
 import { shardsAreSpread } from '../../contract/sharding.ts';
 import type { Rpc } from '../../harness/network/rpc.ts';
-import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
 import { key2shard } from '../../sdk/shardkv.ts';
 import type { FinalPhase } from '../../testkit/lab-test/final-phase.ts';
@@ -14,19 +13,17 @@ import type { Gid, ShardKvCluster } from './cluster.ts';
  */
 export class ShardingPremise implements Observer {
   readonly #cluster: ShardKvCluster;
-  readonly #groupOf = new Map<SimNode, Gid>();
   /** The groups that have replied to a clerk since the reading began. */
   readonly #repliers = new Set<number>();
   #haveGroupsTalked = false;
 
   constructor(cluster: ShardKvCluster) {
     this.#cluster = cluster;
-    for (const [gid, { servers }] of cluster.groups) for (const server of servers) this.#groupOf.set(server, gid);
     cluster.world.observers.add(this);
   }
 
   onReply({ from, to }: Rpc): void {
-    const [caller, callee] = [this.#groupOf.get(from), this.#groupOf.get(to)];
+    const [caller, callee] = [this.#cluster.gidOf.get(from), this.#cluster.gidOf.get(to)];
     if (callee === undefined || caller === callee) return;
     if (caller === undefined) this.#repliers.add(callee);
     else this.#haveGroupsTalked = true;

@@ -4,7 +4,6 @@ import { withFurtherChecks } from '../../testkit/lab-test/checks.ts';
 import type { Lab, Scenario } from '../../testkit/lab-test/define-test.ts';
 import type { FinalPhase } from '../../testkit/lab-test/final-phase.ts';
 import { type Least, minimumsOf, requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
-import { lagOfGroups } from '../../testkit/servers/lag.ts';
 import { Shardkv1Cluster } from './cluster.ts';
 import type { Controller } from './controller.ts';
 import { SHARDKV1_ENTRY } from './entry.ts';
@@ -42,9 +41,7 @@ export const SHARDKV1: Lab<Shardkv1Scenario> = {
         cluster.expectMovedShards();
         await scenario.end?.(cluster, phase);
       },
-      judge: () => cluster.expectLinearizable(),
-      lag: () => lagOfGroups([...cluster.groups.values()]),
-      stats: () => cluster.statsWith(cluster.peers, cluster.history.completed),
+      ...cluster.observed,
     };
   },
 };

@@ -20,7 +20,7 @@ function limitOf(maxRaftState: number): number {
 }
 
 /** @param limit has `maxRaftState` if it follows from that. */
-function expectAtMost(
+export function expectAtMost(
   world: World,
   rule: Rule,
   { disk, spec }: SimNode,

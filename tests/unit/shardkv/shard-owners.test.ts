@@ -12,11 +12,8 @@ function world(changes: number) {
     () => ({ onSend: (rpc) => owners.onSend(rpc), onReply: (rpc) => owners.onReply(rpc) }),
     4,
   );
-  const owners: ShardOwners = new ShardOwners({
-    now: () => events.nowMs,
-    history,
-    groups: [FIRST, SECOND].map((id) => [100 + id, [events.server(id)]]),
-  });
+  const gidOf = new Map([FIRST, SECOND].map((id) => [events.server(id), 100 + id]));
+  const owners: ShardOwners = new ShardOwners(events, history, gidOf);
   for (let i = 0; i < changes; i++) owners.onChange();
 
   /** Begins a get. Its request reaches these servers, which reply. */

@@ -1,8 +1,7 @@
 import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import { formatValue } from '../../../testkit/lab-test/observations/maelstrom-words.ts';
 import { sameEcho } from '../contract.ts';
-import { seen, shownClash, succeeded } from '../exchange.ts';
-import { expectAnswers } from '../expect-answers.ts';
+import { expectAnswers, seen, shownClash, succeeded } from '../exchange.ts';
 import type { Workload } from '../workload.ts';
 
 export const echo: Workload = {

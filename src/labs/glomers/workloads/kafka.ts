@@ -1,7 +1,6 @@
-import type { Client } from '../client.ts';
+import { type Client, malformedReply } from '../client.ts';
 import { oneLog } from '../contract.ts';
 import { type Exchange, succeeded } from '../exchange.ts';
-import { malformedReply } from '../reply-form.ts';
 import { RECOVERY_STEPS_MS, type Workload } from '../workload.ts';
 import { KeyPool } from './key-pool.ts';
 import { Logs, type Offsets, polledIn } from './logs.ts';

@@ -11,8 +11,7 @@ import {
 } from '../../../testkit/lab-test/observations/maelstrom-words.ts';
 import type { Client } from '../client.ts';
 import { nothingInvented, reachesAll } from '../contract.ts';
-import { type Exchange, inOrder, seen, shown, shownClash, succeeded } from '../exchange.ts';
-import { expectAnswers } from '../expect-answers.ts';
+import { type Exchange, expectAnswers, inOrder, seen, shown, shownClash, succeeded } from '../exchange.ts';
 import { expectNoFlood, expectTargets, type Measured, meets, TARGETS } from '../targets.ts';
 import { neighboursIn } from '../topologies.ts';
 import { RECOVERY_MS, RECOVERY_STEPS_MS, type Scene, type Workload, type WorkloadRun } from '../workload.ts';

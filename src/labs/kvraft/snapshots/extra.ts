@@ -4,7 +4,6 @@ import {
   APPENDS,
   cutOffLeader,
   ELECTION_MS,
-  expectSizes,
   ODD_TEXTS,
   serviceInputs,
   serviceSwarm,
@@ -30,7 +29,6 @@ tests.add('restart-after-trim', {
     const keys = Array.from({ length: KEYS }, (_, i) => `key ${i}`);
     for (const key of keys) await cluster.soon(clerk.put(key, `x ${key} y`));
     await fillLog(cluster, clerk);
-    expectSizes(cluster);
 
     // The servers restart from snapshots that they took, and then again with nothing done since.
     for (let restart = 0; restart < 2; restart++) {
@@ -47,7 +45,6 @@ tests.add('retry-after-restore', {
   async run({ cluster }) {
     const retryAt = await appendUnanswered(cluster);
     await fillLog(cluster, cluster.clerk());
-    expectSizes(cluster);
 
     cluster.crashAll();
     cluster.restartAll();
@@ -67,7 +64,6 @@ tests.add('retry-after-install', {
     cluster.partition([late], others);
     const retryAt = await appendUnanswered(cluster, others);
     await fillLog(cluster, cluster.clerk(others));
-    expectSizes(cluster);
 
     // Only the server that was cut off can call others from now on, so only it can be elected. First it needs all that
     // they have.
@@ -96,7 +92,6 @@ tests.add('request-overtaken-by-snapshot', {
     const append = clerk.append('k', 'x once y');
     await untilStored(cluster, leader);
     await fillLog(cluster, cluster.clerk(others));
-    expectSizes(cluster);
 
     // The old leader never sees what was committed at the index of its own entry.
     cluster.heal();
@@ -122,7 +117,6 @@ tests.add('odd-texts-in-snapshots', {
     const clerk = cluster.clerk();
     await writeOddTexts(cluster, clerk);
     await fillLog(cluster, clerk);
-    expectSizes(cluster);
     cluster.restartAll();
     await expectOddTexts(cluster, clerk);
   },

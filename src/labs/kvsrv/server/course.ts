@@ -24,7 +24,7 @@ import {
 import type { KvsrvCluster } from '../cluster.ts';
 import { KVSRV, KVSRV_COURSE } from '../lab.ts';
 import { PUTS_MS } from '../limits.ts';
-import { expectFewKept, keptForCrowd } from '../memory.ts';
+import { CLERKS, expectFewKept, keptForCrowd } from '../memory.ts';
 
 /** The course's tests of the key/value server, in its order. */
 export const tests = new TestList(KVSRV_COURSE, 'kvsrv', { goName: 'Test<name>' });
@@ -105,7 +105,7 @@ tests.add('mem-put-many-clients-reliable', {
   async run({ cluster }) {
     const { world } = cluster;
     await expectAnswer(cluster, cluster.clerk(), ['k', '', 1], 'ErrNoKey');
-    const kept = await keptForCrowd(cluster, (puts) => cluster.soon(puts, PUTS_MS));
+    const kept = await keptForCrowd(cluster, CLERKS, PUTS_MS);
     expectFewKept(cluster, kept, world.variation.year === 2025 ? ENTRIES_PER_CLERK_IN_2025 : undefined);
     beyondCourse(world, 'further check', () => expectFewKept(cluster, kept));
   },

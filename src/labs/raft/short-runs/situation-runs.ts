@@ -31,7 +31,13 @@ export function situationRuns(features: Features, situations: readonly Situation
 export function situationRun(features: Features, situation: Situation): ShortRun {
   const { servers = 3, beginsAtBoot = false, drawsOrder = false, play } = situation;
   const short = shortRun(features, servers, async ({ cluster, phase }) => {
-    const stages = stagesIn(phase);
+    const stages: Stages = {
+      begin(what) {
+        phase.note = `${SHORT_RUN}${what}`;
+      },
+      draw: (quantity, range) => phase.draw(quantity, range),
+      deck: (choices) => phase.deck(choices),
+    };
     stages.begin(`${servers} servers start`);
     if (!beginsAtBoot) {
       await cluster.leader(PATIENCE);
@@ -45,14 +51,4 @@ export function situationRun(features: Features, situation: Situation): ShortRun
     return short.prepare(world);
   };
   return { ...short, prepare };
-}
-
-function stagesIn(phase: FinalPhase): Stages {
-  return {
-    begin(what) {
-      phase.note = `${SHORT_RUN}${what}`;
-    },
-    draw: (quantity, range) => phase.draw(quantity, range),
-    deck: (choices) => phase.deck(choices),
-  };
 }

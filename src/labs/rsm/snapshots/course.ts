@@ -1,5 +1,5 @@
 import { logIsTrimmed } from '../../../contract/replicated.ts';
-import { scenario, TestList } from '../../../testkit/verbs.ts';
+import { expectAtMost, scenario, TestList } from '../../../testkit/verbs.ts';
 import type { RsmCluster } from '../cluster.ts';
 import { RSM, RSM_COURSE } from '../lab.ts';
 import { STATE_FACTOR } from '../limits.ts';
@@ -44,16 +44,7 @@ tests.add('snapshot', {
 });
 
 /** @throws PropertyViolated when a server has more than twice as much Raft state as it should. */
-function expectTrimmed(cluster: RsmCluster): void {
-  for (const { disk, spec } of cluster.servers) {
-    if (disk.stateSizeBytes <= STATE_FACTOR * MAX_RAFT_STATE) continue;
-    cluster.failOrWarn(logIsTrimmed, {
-      kind: 'saves-too-much',
-      nodes: [spec.name],
-      part: 'state',
-      bytes: disk.stateSizeBytes,
-      mostBytes: STATE_FACTOR * MAX_RAFT_STATE,
-      maxRaftState: MAX_RAFT_STATE,
-    });
-  }
+function expectTrimmed({ world, servers, maxRaftState }: RsmCluster): void {
+  const mostBytes = STATE_FACTOR * maxRaftState;
+  for (const server of servers) expectAtMost(world, logIsTrimmed, server, { part: 'state', mostBytes, maxRaftState });
 }

@@ -41,7 +41,7 @@ export class Sleepers<Clerk extends Reader> implements Observer {
   add(key: string, { isInDoubt }: { isInDoubt: boolean }): void {
     const { pool } = this.#options;
     const alarm = new Promise<void>((wake) => this.#alarms.push(wake));
-    const done = pool.with((clerk) => this.#sleep(clerk, { key, isInDoubt, alarm }));
+    const done = pool.with((clerk) => this.#sleep(clerk, key, isInDoubt, alarm));
     this.#clerks.push(done);
     pool.calls.watch(done);
   }
@@ -65,10 +65,7 @@ export class Sleepers<Clerk extends Reader> implements Observer {
     this.#cluster.pause(from);
   }
 
-  async #sleep(
-    clerk: Clerk,
-    { key, isInDoubt, alarm }: { key: string; isInDoubt: boolean; alarm: Promise<void> },
-  ): Promise<void> {
+  async #sleep(clerk: Clerk, key: string, isInDoubt: boolean, alarm: Promise<void>): Promise<void> {
     const { node } = clerk;
     let isAwake = false;
     const woken = alarm.then(() => {
