@@ -9,7 +9,7 @@ export async function firstFailure(options) {
     variation: { ...plannedRun.variation, checks: 'strict' },
   }));
   for (let plannedRuns = strict; plannedRuns.length > 0; ) {
-    const results = await runPlan({ ...options, plannedRuns, bail: true });
+    const results = await runPlan({ ...options, plannedRuns, rules: { stopsAt: 'any' } });
     const failed = results.find(({ run }) => run.failure !== null && VERDICTS[run.status] === 'failed');
     if (failed !== undefined) return failed;
     plannedRuns = results.filter(({ run }) => run.status === 'skipped').map(({ plannedRun }) => plannedRun);
