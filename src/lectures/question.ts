@@ -15,6 +15,11 @@ export interface RuleOff {
   playedOn?: LectureSystem;
 }
 
+/** Patches of one file in `reference/systems`. */
+export function inFile(file: string, ...changes: Omit<SourcePatch, 'file'>[]): SourcePatch[] {
+  return changes.map((change) => ({ file, ...change }));
+}
+
 /** Matches a line such as `S1 → S2: vote (late) ⇒ term 2`. */
 export type StepPattern = string | RegExp;
 

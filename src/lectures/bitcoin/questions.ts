@@ -1,6 +1,6 @@
 import { known } from '../../base/assert.ts';
 import { rack, threeRegions } from '../../compare/topology.ts';
-import { askedAbout } from '../question.ts';
+import { askedAbout, inFile } from '../question.ts';
 import type { Stage } from '../stage.ts';
 import { blocks, chainOf, nameParties, people, peopleWith, showBlock } from './people.ts';
 
@@ -43,13 +43,10 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
     ruleOff: {
       rule: 'a payment must be signed with the private key for the public key in the previous transaction (lecture 19, validation checks)',
       bug: 'Peers do not check who has signed.',
-      patches: [
-        {
-          file: 'bitcoin/check-transaction.ts',
-          find: "if (!isSignedBy(digest, signature, owner)) throw new Rejected('the owner of a coin has not signed');",
-          replace: 'isSignedBy(digest, signature, owner);',
-        },
-      ],
+      patches: inFile('bitcoin/check-transaction.ts', {
+        find: "if (!isSignedBy(digest, signature, owner)) throw new Rejected('the owner of a coin has not signed');",
+        replace: 'isSignedBy(digest, signature, owner);',
+      }),
     },
     anomaly: 'yes: the coin is stolen',
     decidedBy: ['Q sends', 'Q sends'],
@@ -94,13 +91,10 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
     ruleOff: {
       rule: 'peers switch to the longest fork once they see it (lecture 19, how is a fork resolved?)',
       bug: 'Peers stay on their own branch.',
-      patches: [
-        {
-          file: 'bitcoin/blockchain.ts',
-          find: 'if (link.work <= this.tip.work) return;',
-          replace: 'if (link.parent !== this.tip) return;',
-        },
-      ],
+      patches: inFile('bitcoin/blockchain.ts', {
+        find: 'if (link.work <= this.tip.work) return;',
+        replace: 'if (link.parent !== this.tip) return;',
+      }),
     },
     anomaly: 'both, forever',
     decidedBy: ['the minority has', 'the minority stays'],
@@ -125,13 +119,10 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
     ruleOff: {
       rule: 'peers put the transactions of an abandoned fork back into their list for the next block (beyond lecture 19, how is a fork resolved?)',
       bug: 'A peer forgets the transactions of the blocks that it leaves.',
-      patches: [
-        {
-          file: 'bitcoin/blockchain.ts',
-          find: 'this.mempool.rebase(abandoned.flat());',
-          replace: 'this.mempool.rebase([]);',
-        },
-      ],
+      patches: inFile('bitcoin/blockchain.ts', {
+        find: 'this.mempool.rebase(abandoned.flat());',
+        replace: 'this.mempool.rebase([]);',
+      }),
     },
     anomaly: 'no: the payment is forgotten',
     decidedBy: ['Z checks', 'Z checks'],
@@ -186,13 +177,7 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
     ruleOff: {
       rule: 'mining has a high variance (lecture 19), and a slow hour of the honest miners helps the attacker; the paper’s table leaves that out',
       bug: 'Z takes the table of the paper’s section 11, in which honest blocks take exactly ten minutes each.',
-      patches: [
-        {
-          file: 'bitcoin/light-client.ts',
-          find: ', exactSuccess)',
-          replace: ')',
-        },
-      ],
+      patches: inFile('bitcoin/light-client.ts', { find: ', exactSuccess)', replace: ')' }),
     },
     anomaly: '5 at 10 %, 11 at 20 %, 24 at 30 %, 89 at 40 %',
   },
@@ -222,13 +207,10 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
     ruleOff: {
       rule: 'a block’s hash covers its transactions, and the next block names that hash (lecture 19, can an attacker modify a block in the middle?)',
       bug: 'Peers do not compare the transactions with the hash in the header.',
-      patches: [
-        {
-          file: 'bitcoin/blockchain.ts',
-          find: "if (rootOf(block.transactions) !== block.header.root) throw new Rejected('the block is not what its hash says');",
-          replace: '',
-        },
-      ],
+      patches: inFile('bitcoin/blockchain.ts', {
+        find: "if (rootOf(block.transactions) !== block.header.root) throw new Rejected('the block is not what its hash says');",
+        replace: '',
+      }),
     },
     anomaly: 'no: for the newcomer, Y still has the coin',
     decidedBy: ['the block without', 'the block without'],
@@ -254,13 +236,10 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
     ruleOff: {
       rule: 'hash(block) has enough leading zeros, which proves the work (lecture 19, validation checks)',
       bug: 'Peers do not look at a block’s hash.',
-      patches: [
-        {
-          file: 'bitcoin/chain-peer.ts',
-          find: "if (!(await this.#work.isProof(block.header))) throw new Rejected('the block’s hash proves no work');",
-          replace: '',
-        },
-      ],
+      patches: inFile('bitcoin/chain-peer.ts', {
+        find: "if (!(await this.#work.isProof(block.header))) throw new Rejected('the block’s hash proves no work');",
+        replace: '',
+      }),
     },
     anomaly: 'yes: the block counts like any other',
     decidedBy: ['made-up nonce', 'made-up nonce'],
@@ -306,13 +285,10 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
     ruleOff: {
       rule: 'all transactions of a new block are valid, also the one that pays its miner (lecture 19, validation checks)',
       bug: 'Peers do not look at the reward.',
-      patches: [
-        {
-          file: 'bitcoin/ledger.ts',
-          find: "if (sumOf(reward.outputs) > most) throw new Rejected('the miner takes more than the reward and the fees');",
-          replace: 'void most;',
-        },
-      ],
+      patches: inFile('bitcoin/ledger.ts', {
+        find: "if (sumOf(reward.outputs) > most) throw new Rejected('the miner takes more than the reward and the fees');",
+        replace: 'void most;',
+      }),
     },
     anomaly: 'yes, out of nothing',
     decidedBy: ['twice the reward', 'twice the reward'],
@@ -370,13 +346,10 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
     ruleOff: {
       rule: 'the difficulty follows the time that the last blocks took (lecture 19: if lots of miners join)',
       bug: 'The difficulty stays what it was after the first blocks.',
-      patches: [
-        {
-          file: 'bitcoin/check-header.ts',
-          find: 'if (height % retargetBlocks !== 0) return target;',
-          replace: 'if (height % retargetBlocks !== 0 || height > 30) return target;',
-        },
-      ],
+      patches: inFile('bitcoin/check-header.ts', {
+        find: 'if (height % retargetBlocks !== 0) return target;',
+        replace: 'if (height % retargetBlocks !== 0 || height > 30) return target;',
+      }),
     },
     anomaly: 'yes: a block every few minutes',
     decidedBy: ['next 200 minutes', 'next 200 minutes'],
@@ -401,13 +374,10 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
     ruleOff: {
       rule: 'hashes lead from a transaction to the Merkle root in the block’s header (lecture 19: block headers vs txn data)',
       bug: 'The phone does not follow the proof to the root.',
-      patches: [
-        {
-          file: 'bitcoin/light-client.ts',
-          find: 'if (rootOfProof(id, place, neighbours) !== link.block.header.root) return 0;',
-          replace: 'void [id, place, neighbours, rootOfProof];',
-        },
-      ],
+      patches: inFile('bitcoin/light-client.ts', {
+        find: 'if (rootOfProof(id, place, neighbours) !== link.block.header.root) return 0;',
+        replace: 'void [id, place, neighbours, rootOfProof];',
+      }),
     },
     anomaly: 'yes, and ships for nothing',
     decidedBy: ['Z rejects', 'Z accepts'],
@@ -433,13 +403,10 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
     ruleOff: {
       rule: 'only the longest chain counts, and one good peer is enough to hear of it (lecture 19: one good peer and many colluding bad peers)',
       bug: 'The phone believes in any block with enough work, in whatever chain.',
-      patches: [
-        {
-          file: 'bitcoin/light-client.ts',
-          find: 'if (link === undefined || ancestorAt(this.#tip, link.height) !== link) return 0;',
-          replace: 'if (link === undefined || ancestorAt(link, 0) === undefined) return 0;',
-        },
-      ],
+      patches: inFile('bitcoin/light-client.ts', {
+        find: 'if (link === undefined || ancestorAt(this.#tip, link.height) !== link) return 0;',
+        replace: 'if (link === undefined || ancestorAt(link, 0) === undefined) return 0;',
+      }),
     },
     anomaly: 'yes: Z ships, and is not paid',
     decidedBy: ['Z checks', 'Z checks'],

@@ -1,17 +1,14 @@
 import { threeRegions } from '../../compare/topology.ts';
-import { askedAbout, type RuleOff } from '../question.ts';
+import { askedAbout, inFile, type RuleOff } from '../question.ts';
 import { allTrustMallory, ask, bobWrites, malloryWrites, ownersOf, people, seenByMallory, settle } from './people.ts';
 
 const SIGNER_NOT_CHECKED: RuleOff = {
   rule: 'a record changes a name only if the owner’s key has signed its transaction (lecture 20, is it possible for an attacker to change a binding?)',
   bug: 'Name servers do not check who has signed.',
-  patches: [
-    {
-      file: 'blockstack/names.ts',
-      find: 'if (current?.owner !== author || current.zone === null) return;',
-      replace: 'if (!current) return;',
-    },
-  ],
+  patches: inFile('blockstack/names.ts', {
+    find: 'if (current?.owner !== author || current.zone === null) return;',
+    replace: 'if (!current) return;',
+  }),
 };
 
 export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: threeRegions }, [
@@ -32,15 +29,12 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
     ruleOff: {
       rule: 'everyone agrees on the order of Bitcoin’s blocks, and the first record in the chain counts (lecture 20)',
       bug: 'A name server goes by the records that it has heard of, in the order in which it heard of them.',
-      patches: [
-        {
-          file: 'blockstack/name-server.ts',
-          find: 'this.#tableAt(confirmed).names',
-          replace: `this.#tableAt(tip)
+      patches: inFile('blockstack/name-server.ts', {
+        find: 'this.#tableAt(confirmed).names',
+        replace: `this.#tableAt(tip)
           .after({ header: tip.block.header, transactions: this.peer.chain.mempool.ids.map((id) => this.peer.chain.mempool.get(id)!) }, tip.height + 1)
           .names`,
-        },
-      ],
+      }),
     },
     anomaly: 'yes: they say alice or bob or nobody',
     decidedBy: ['nobody, nobody, nobody', 'alice, bob, nobody'],
@@ -76,7 +70,7 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
     ruleOff: {
       rule: 'a registration needs a preorder in an earlier block, which has only a hash of the name (lecture 20, why two transactions?)',
       bug: 'The preorder may be in the same block.',
-      patches: [{ file: 'blockstack/names.ts', find: 'if (preorder.height === height) return;', replace: '' }],
+      patches: inFile('blockstack/names.ts', { find: 'if (preorder.height === height) return;', replace: '' }),
     },
     anomaly: 'the name belongs to mallory',
   },
@@ -102,13 +96,10 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
     ruleOff: {
       rule: 'the hash in a preorder covers the key of its author (Blockstack’s wire format; lecture 20 has only the name)',
       bug: 'The hash covers only the name and its salt.',
-      patches: [
-        {
-          file: 'blockstack/names.ts',
-          find: 'hashOf([name, salt, author])',
-          replace: 'hashOf([name, salt, author.slice(66)])',
-        },
-      ],
+      patches: inFile('blockstack/names.ts', {
+        find: 'hashOf([name, salt, author])',
+        replace: 'hashOf([name, salt, author.slice(66)])',
+      }),
     },
     anomaly: 'the name belongs to mallory',
   },
@@ -129,13 +120,10 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
     ruleOff: {
       rule: 'names are easily guessed, so the hash in a preorder covers a secret, too (stricter than lecture 20)',
       bug: 'The hash covers no secret.',
-      patches: [
-        {
-          file: 'blockstack/user.ts',
-          find: 'return hashOf([this.#runtime.options.seed, name]);',
-          replace: 'return name.slice(name.length);',
-        },
-      ],
+      patches: inFile('blockstack/user.ts', {
+        find: 'return hashOf([this.#runtime.options.seed, name]);',
+        replace: 'return name.slice(name.length);',
+      }),
     },
     anomaly: 'yes: the hash of “rtm” fits',
   },
@@ -155,7 +143,7 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
     ruleOff: {
       rule: 'BNS servers enforce payments to the burn address (lecture 20, why require payment to register a name?)',
       bug: 'Names are free.',
-      patches: [{ file: 'blockstack/names.ts', find: 'preorder.burnt < priceOf(name)', replace: 'preorder.burnt < 0' }],
+      patches: inFile('blockstack/names.ts', { find: 'preorder.burnt < priceOf(name)', replace: 'preorder.burnt < 0' }),
     },
     anomaly: 'she gets 5 of the five names',
   },
@@ -212,13 +200,10 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
     ruleOff: {
       rule: 'a revoked name stays revoked, whoever has its key (Blockstack’s wire format; lecture 20, what if I suspect loss?)',
       bug: 'The owner of a revoked name can point it to a zone file again.',
-      patches: [
-        {
-          file: 'blockstack/names.ts',
-          find: 'if (current?.owner !== author || current.zone === null) return;',
-          replace: 'if (current?.owner !== author) return;',
-        },
-      ],
+      patches: inFile('blockstack/names.ts', {
+        find: 'if (current?.owner !== author || current.zone === null) return;',
+        replace: 'if (current?.owner !== author) return;',
+      }),
     },
     anomaly: 'yes: the name works again',
   },
@@ -240,13 +225,10 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
     ruleOff: {
       rule: 'name servers enforce rules on the chain that counts; records of an abandoned fork do not count (lectures 19 and 20)',
       bug: 'A name server does not take back the records of an abandoned fork.',
-      patches: [
-        {
-          file: 'blockstack/name-server.ts',
-          find: "this.#tables.get(at?.hash ?? '')",
-          replace: '[...this.#tables.values()].at(-1)',
-        },
-      ],
+      patches: inFile('blockstack/name-server.ts', {
+        find: "this.#tables.get(at?.hash ?? '')",
+        replace: '[...this.#tables.values()].at(-1)',
+      }),
     },
     anomaly: 'the name servers say alice or mallory',
     decidedBy: ['alice, alice, alice', 'alice, alice, mallory'],
@@ -290,13 +272,10 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
     ruleOff: {
       rule: 'nobody has to trust Atlas, because the hash of the zone file is in the chain (lecture 20)',
       bug: 'The reader does not check the hash.',
-      patches: [
-        {
-          file: 'blockstack/reader.ts',
-          find: 'else if (hashOf(text) === hash) return text;',
-          replace: 'else if (hashOf(text)) return text;',
-        },
-      ],
+      patches: inFile('blockstack/reader.ts', {
+        find: 'else if (hashOf(text) === hash) return text;',
+        replace: 'else if (hashOf(text)) return text;',
+      }),
     },
     anomaly: 'yes: she reads the old “buy milk”',
     decidedBy: ['refused', 'get profile.json'],
@@ -322,13 +301,10 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
     ruleOff: {
       rule: 'files are verified with the public keys from the user’s profile, and the profile with the key in the chain (lecture 20)',
       bug: 'The reader does not verify files.',
-      patches: [
-        {
-          file: 'blockstack/reader.ts',
-          find: 'if (!isFileOf(file, path, locker))',
-          replace: 'if (isFileOf(file, path, locker) === null)',
-        },
-      ],
+      patches: inFile('blockstack/reader.ts', {
+        find: 'if (!isFileOf(file, path, locker))',
+        replace: 'if (isFileOf(file, path, locker) === null)',
+      }),
     },
     anomaly: 'yes: she reads “send money to Mallory”',
     decidedBy: ['refused', '→ send money'],
@@ -347,13 +323,10 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
     ruleOff: {
       rule: 'every application has a private key of its own, and so data of its own (lecture 20, private key handling)',
       bug: 'All applications get the same key.',
-      patches: [
-        {
-          file: 'blockstack/user.ts',
-          find: '[this.#runtime.options.seed, app].join()',
-          replace: '[this.#runtime.options.seed].join()',
-        },
-      ],
+      patches: inFile('blockstack/user.ts', {
+        find: '[this.#runtime.options.seed, app].join()',
+        replace: '[this.#runtime.options.seed].join()',
+      }),
     },
     anomaly: 'Alice reads “buy more games”',
     decidedBy: [/intrude.* →/, /intrude.* →/],

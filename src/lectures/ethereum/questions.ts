@@ -1,6 +1,6 @@
 import { known } from '../../base/assert.ts';
 import { threeRegions } from '../../compare/topology.ts';
-import { askedAbout } from '../question.ts';
+import { askedAbout, inFile } from '../question.ts';
 import { blocks, company, Person, paidOf, people, peopleWith, viewOf } from './people.ts';
 
 /** Place of the variable in the contract’s storage. */
@@ -55,18 +55,14 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
     ruleOff: {
       rule: 'contracts are deterministic: they see the time of the block, and not the clock of the node (lecture 21, limitations)',
       bug: 'The EVM tells contracts the time by the clock of the node, and clocks differ.',
-      patches: [
+      patches: inFile(
+        'ethereum/apply-transaction.ts',
+        { find: 'BigInt(Math.floor(timeMs / 1_000))', replace: 'BigInt(Math.floor(timeMs / 1_000) + CLOCK_ERROR_S)' },
         {
-          file: 'ethereum/apply-transaction.ts',
-          find: 'BigInt(Math.floor(timeMs / 1_000))',
-          replace: 'BigInt(Math.floor(timeMs / 1_000) + CLOCK_ERROR_S)',
-        },
-        {
-          file: 'ethereum/apply-transaction.ts',
           find: 'function headerFor(',
           replace: 'const CLOCK_ERROR_S = Math.floor(Math.random() * 1_000);\nfunction headerFor(',
         },
-      ],
+      ),
     },
     anomaly: 'no: each miner is alone with its chain',
     decidedBy: ['hashes of', 'hashes of'],
@@ -86,13 +82,10 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
     ruleOff: {
       rule: 'leftover gas is refunded (lecture 21)',
       bug: 'The sender does not get back what the transaction has not used.',
-      patches: [
-        {
-          file: 'ethereum/apply-transaction.ts',
-          find: 'await state.pay(from, (gasLimit - receipt.gasUsed) * gasPrice);',
-          replace: '',
-        },
-      ],
+      patches: inFile('ethereum/apply-transaction.ts', {
+        find: 'await state.pay(from, (gasLimit - receipt.gasUsed) * gasPrice);',
+        replace: '',
+      }),
     },
     anomaly: '1000000 wei',
   },
@@ -111,14 +104,11 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
     ruleOff: {
       rule: 'gas is paid for what was computed, also when the transaction is aborted (lecture 21: Turing-complete, hence gas)',
       bug: 'An aborted transaction costs nothing.',
-      patches: [
-        {
-          file: 'ethereum/apply-transaction.ts',
-          find: 'const receipt = await runMessage(machine, { ...transaction, from });',
-          replace:
-            'const ran = await runMessage(machine, { ...transaction, from });\nconst receipt = { ...ran, gasUsed: ran.error === null ? ran.gasUsed : 0 };',
-        },
-      ],
+      patches: inFile('ethereum/apply-transaction.ts', {
+        find: 'const receipt = await runMessage(machine, { ...transaction, from });',
+        replace:
+          'const ran = await runMessage(machine, { ...transaction, from });\nconst receipt = { ...ran, gasUsed: ran.error === null ? ran.gasUsed : 0 };',
+      }),
     },
     anomaly: '0 wei (out of gas)',
   },
@@ -136,14 +126,11 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
     ruleOff: {
       rule: 'a transaction that runs out of gas is aborted, and all that it has written is undone (lecture 21)',
       bug: 'The EVM stops, and leaves the state as it is.',
-      patches: [
-        {
-          file: 'ethereum/world-state.ts',
-          find: 'return createEVM({ common: COMMON, stateManager: this.accounts, blockchain });',
-          replace:
-            'return createEVM({ common: COMMON, stateManager: this.accounts, blockchain }).then((evm) => { evm.journal.revert = () => evm.journal.commit(); return evm; });',
-        },
-      ],
+      patches: inFile('ethereum/world-state.ts', {
+        find: 'return createEVM({ common: COMMON, stateManager: this.accounts, blockchain });',
+        replace:
+          'return createEVM({ common: COMMON, stateManager: this.accounts, blockchain }).then((evm) => { evm.journal.revert = () => evm.journal.commit(); return evm; });',
+      }),
     },
     anomaly: '2 of three (out of gas)',
   },
@@ -390,13 +377,10 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
     ruleOff: {
       rule: 'a transaction has a number, the nonce, and counts once',
       bug: 'Nobody compares the nonce with the number of transactions that the sender has made.',
-      patches: [
-        {
-          file: 'ethereum/apply-transaction.ts',
-          find: "if (nonce < account.nonce) throw new Rejected('the sender’s transaction with this nonce has been made');",
-          replace: 'void nonce;',
-        },
-      ],
+      patches: inFile('ethereum/apply-transaction.ts', {
+        find: "if (nonce < account.nonce) throw new Rejected('the sender’s transaction with this nonce has been made');",
+        replace: 'void nonce;',
+      }),
     },
     anomaly: '100 wei in every block',
     decidedBy: ['send(payment) →', 'send(payment) →'],
@@ -454,13 +438,7 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
     ruleOff: {
       rule: 'miners take first what pays best, so the price of gas follows the demand (lecture 21, how do you choose a gas price?)',
       bug: 'Miners take transactions in the order of their arrival.',
-      patches: [
-        {
-          file: 'ethereum/mempool.ts',
-          find: 'priceOf(each) > priceOf(best) ? each : best',
-          replace: 'best',
-        },
-      ],
+      patches: inFile('ethereum/mempool.ts', { find: 'priceOf(each) > priceOf(best) ? each : best', replace: 'best' }),
     },
     anomaly: 'Y, who asked first',
   },
@@ -480,13 +458,10 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
     ruleOff: {
       rule: 'a wallet estimates the gas from the state of the system now (lecture 21, how do you choose a gas limit?)',
       bug: 'The wallet allows 60,000 gas for any call.',
-      patches: [
-        {
-          file: 'ethereum/wallet.ts',
-          find: 'Math.ceil((await this.#tryOut({ to, value, data, confirmations: 1 })).gasUsed * 1.5)',
-          replace: '(to === null ? 1_000_000 : 60_000)',
-        },
-      ],
+      patches: inFile('ethereum/wallet.ts', {
+        find: 'Math.ceil((await this.#tryOut({ to, value, data, confirmations: 1 })).gasUsed * 1.5)',
+        replace: '(to === null ? 1_000_000 : 60_000)',
+      }),
     },
     anomaly: 'no: out of gas',
   },

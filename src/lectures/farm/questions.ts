@@ -3,7 +3,7 @@ import { farm } from '../../compare/systems/farm.ts';
 import { rack } from '../../compare/topology.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { ManualTransaction } from '../manual-transaction.ts';
-import { askedAbout } from '../question.ts';
+import { askedAbout, inFile } from '../question.ts';
 import type { Stage } from '../stage.ts';
 
 /** Time after which LOCK is in the primary's log, and the coordinator does not know it yet, ms. */
@@ -96,18 +96,17 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
     ruleOff: {
       rule: 'LOCK is refused if the version is not the one that the transaction has read (lecture 14, LOCK)',
       bug: 'A primary looks at the lock, and not at the version.',
-      patches: [
+      patches: inFile(
+        'farm/machine.ts',
         {
-          file: 'farm/machine.ts',
           find: 'return (object.lock === null || object.lock === tx) && object.version === version;',
           replace: 'return object.lock === null || object.lock === tx || version < 0;',
         },
         {
-          file: 'farm/machine.ts',
           find: 'writes.filter(({ address, version }) => this.#objectAt(address).version <= version);',
           replace: 'writes;',
         },
-      ],
+      ),
     },
     anomaly: 'yes, and x = 1',
     decidedBy: ['LOCK refused', 'T2: LOCK granted'],
@@ -154,13 +153,10 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
     ruleOff: {
       rule: 'the versions of all objects that were read are fetched once more before the commit (lecture 14, VALIDATE)',
       bug: 'Transactions that only read are not validated.',
-      patches: [
-        {
-          file: 'farm/transaction.ts',
-          find: 'return reads.size === 1 || this.#coordinator.areUnchanged(reads);',
-          replace: 'return true;',
-        },
-      ],
+      patches: inFile('farm/transaction.ts', {
+        find: 'return reads.size === 1 || this.#coordinator.areUnchanged(reads);',
+        replace: 'return true;',
+      }),
     },
     anomaly: 'x = 1 and y = 1, as if there were 2',
     decidedBy: ['VALIDATE x', 'reader: commit → committed'],
@@ -219,7 +215,7 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
     ruleOff: {
       rule: 'a backup installs the writes of a record before the record is truncated (paper, section 4, figure 4)',
       bug: 'A backup truncates its log, and leaves its copy of the objects as it was.',
-      patches: [{ file: 'farm/machine.ts', find: 'this.#write(progress.backupWrites);', replace: '' }],
+      patches: inFile('farm/machine.ts', { find: 'this.#write(progress.backupWrites);', replace: '' }),
     },
     anomaly: 'nowhere',
     decidedBy: ['backups: x = value', 'backups: TRUNCATE'],
@@ -242,7 +238,7 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
     ruleOff: {
       rule: 'the coordinator says “yes” when one COMMIT-PRIMARY is safe in a primary’s log (lecture 14, fault tolerance)',
       bug: 'The coordinator says “yes” as soon as the backups have the writes.',
-      patches: [{ file: 'farm/commit.ts', find: 'await Promise.any(primaries);', replace: '' }],
+      patches: inFile('farm/commit.ts', { find: 'await Promise.any(primaries);', replace: '' }),
     },
     anomaly: 'no, though it was confirmed',
     decidedBy: ['the log has COMMIT-PRIMARY', 'the log has LOCK'],
@@ -263,13 +259,10 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
     ruleOff: {
       rule: 'a COMMIT-BACKUP in the log is evidence that the coordinator decided to commit (lecture 14, fault tolerance)',
       bug: 'Recovery commits only what a primary was told to commit.',
-      patches: [
-        {
-          file: 'farm/recovery.ts',
-          find: "return votes.includes('commit-backup') && votes.every((vote) => vote === 'commit-backup' || vote === 'lock');",
-          replace: 'return false;',
-        },
-      ],
+      patches: inFile('farm/recovery.ts', {
+        find: "return votes.includes('commit-backup') && votes.every((vote) => vote === 'commit-backup' || vote === 'lock');",
+        replace: 'return false;',
+      }),
     },
     anomaly: 'they drop the write',
     decidedBy: ['recovery: commit', 'recovery: abort'],
@@ -296,13 +289,10 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
     ruleOff: {
       rule: 'a complete set of LOCK records does not tell that the transaction committed: maybe VALIDATE failed (lecture 14, fault tolerance)',
       bug: 'Recovery commits whatever is locked everywhere.',
-      patches: [
-        {
-          file: 'farm/recovery.ts',
-          find: "return votes.includes('commit-backup') && votes",
-          replace: 'return votes',
-        },
-      ],
+      patches: inFile('farm/recovery.ts', {
+        find: "return votes.includes('commit-backup') && votes",
+        replace: 'return votes',
+      }),
     },
     anomaly: 'yes, with a write that should not be',
     decidedBy: ['recovery: abort', 'recovery: commit'],
@@ -327,13 +317,10 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
     ruleOff: {
       rule: 'recovery decides every transaction whose coordinator has failed (paper, section 5.3)',
       bug: 'Recovery looks only at the regions that have lost a replica.',
-      patches: [
-        {
-          file: 'farm/configuration-manager.ts',
-          find: '      !this.#members.has(coordinatorOf(tx)) ||\n',
-          replace: '',
-        },
-      ],
+      patches: inFile('farm/configuration-manager.ts', {
+        find: '      !this.#members.has(coordinatorOf(tx)) ||\n',
+        replace: '',
+      }),
     },
     anomaly: 'yes: nobody can write it any more',
     decidedBy: ['recovery: abort', 'the log has LOCK'],
@@ -358,13 +345,10 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
     ruleOff: {
       rule: 'a machine whose lease has expired touches nothing any more (paper, section 5.2, precise membership)',
       bug: 'Clients read without looking at their lease.',
-      patches: [
-        {
-          file: 'farm/coordinator.ts',
-          find: 'if (this.#lease.isValid) return object',
-          replace: 'if (this.#lease !== undefined) return object',
-        },
-      ],
+      patches: inFile('farm/coordinator.ts', {
+        find: 'if (this.#lease.isValid) return object',
+        replace: 'if (this.#lease !== undefined) return object',
+      }),
     },
     anomaly: 'the old value',
     decidedBy: ['has no lease', 'client → primary: RDMA read x'],
@@ -393,14 +377,11 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
     ruleOff: {
       rule: 'on re-start, FaRM reads the memory image that batteries let it save (lecture 14, NVRAM)',
       bug: 'Memory is ordinary RAM: after a power failure it is empty.',
-      patches: [
-        {
-          file: 'farm/machine.ts',
-          find: 'const { cells, logs } = await this.#readMemory();\n    for (const [name, cell] of cells) {',
-          replace:
-            "const { cells, logs } = await this.#readMemory();\n    this.#runtime.observe('rdma.store', cells.map(([name]) => [name, null]));\n    for (const [name, cell] of [] as Cell[]) {",
-        },
-      ],
+      patches: inFile('farm/machine.ts', {
+        find: 'const { cells, logs } = await this.#readMemory();\n    for (const [name, cell] of cells) {',
+        replace:
+          "const { cells, logs } = await this.#readMemory();\n    this.#runtime.observe('rdma.store', cells.map(([name]) => [name, null]));\n    for (const [name, cell] of [] as Cell[]) {",
+      }),
     },
     anomaly: 'the confirmed write is gone',
     decidedBy: ['primary: after the restart', 'primary: after the restart'],

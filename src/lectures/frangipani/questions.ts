@@ -1,13 +1,13 @@
 import { frangipani } from '../../compare/systems/frangipani.ts';
 import { datacenter, rack } from '../../compare/topology.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import { askedAbout, type RuleOff } from '../question.ts';
+import { askedAbout, inFile, type RuleOff } from '../question.ts';
 import type { Stage } from '../stage.ts';
 
 const LOG_WRITTEN_AT_ONCE: RuleOff = {
   rule: 'the log is written when a lock is revoked, or for an fsync (lecture 12: why delay writing the log?)',
   bug: 'The log is written after every operation.',
-  patches: [{ file: 'frangipani/workstation.ts', find: 'if (isDurable) await', replace: 'if (mount) await' }],
+  patches: inFile('frangipani/workstation.ts', { find: 'if (isDurable) await', replace: 'if (mount) await' }),
 };
 
 /** Time after which a lock server takes a silent workstation for dead, with some time to spare, ms. */
@@ -99,13 +99,10 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
     ruleOff: {
       rule: 'there are shared read locks as well as exclusive write locks (lecture 12, coherence optimizations)',
       bug: 'All locks are exclusive.',
-      patches: [
-        {
-          file: 'frangipani/transaction.ts',
-          find: 'clerk.acquire(lock, mode)',
-          replace: "clerk.acquire(lock, mode && 'exclusive')",
-        },
-      ],
+      patches: inFile('frangipani/transaction.ts', {
+        find: 'clerk.acquire(lock, mode)',
+        replace: "clerk.acquire(lock, mode && 'exclusive')",
+      }),
     },
     anomaly: 'yes, every read waits for the lock',
     decidedBy: ['WS1: read(/f) →', 'LS → WS2: revoke(/)'],
@@ -126,13 +123,10 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
     ruleOff: {
       rule: 'a workstation has locks on everything that an operation changes (lecture 12, atomicity)',
       bug: 'Two workstations may change a directory at the same time.',
-      patches: [
-        {
-          file: 'frangipani/transaction.ts',
-          find: "this.#need(address, 'exclusive');\n    this.metadata",
-          replace: "this.#need(address, 'shared');\n    this.metadata",
-        },
-      ],
+      patches: inFile('frangipani/transaction.ts', {
+        find: "this.#need(address, 'exclusive');\n    this.metadata",
+        replace: "this.#need(address, 'shared');\n    this.metadata",
+      }),
     },
     anomaly: 'yes: the directory has only b',
     decidedBy: ['revoke(/)', 'WS1: / [a] (dirty)'],
@@ -158,13 +152,10 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
     ruleOff: {
       rule: 'before the blocks of an operation, the log is written to Petal (lecture 12, crash recovery)',
       bug: 'Workstations write no log.',
-      patches: [
-        {
-          file: 'frangipani/write-back-cache.ts',
-          find: 'if (records.length > this.#logged)',
-          replace: 'if (this.#logged > records.length)',
-        },
-      ],
+      patches: inFile('frangipani/write-back-cache.ts', {
+        find: 'if (records.length > this.#logged)',
+        replace: 'if (this.#logged > records.length)',
+      }),
     },
     anomaly: 'yes, a name without a file',
     decidedBy: ['WS2 → Petal: write inode', 'b?'],
@@ -193,14 +184,11 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
     ruleOff: {
       rule: 'the log comes first, then the blocks (lecture 12: why must the log be written before?)',
       bug: 'Blocks are written to Petal before the log.',
-      patches: [
-        {
-          file: 'frangipani/write-back-cache.ts',
-          find: 'if (records.length > this.#logged) await this.#writeLog(records);\n      await this.#writeBlocks(dirty);',
-          replace:
-            'await this.#writeBlocks(dirty);\n      if (records.length > this.#logged) await this.#writeLog(records);',
-        },
-      ],
+      patches: inFile('frangipani/write-back-cache.ts', {
+        find: 'if (records.length > this.#logged) await this.#writeLog(records);\n      await this.#writeBlocks(dirty);',
+        replace:
+          'await this.#writeBlocks(dirty);\n      if (records.length > this.#logged) await this.#writeLog(records);',
+      }),
     },
     anomaly: 'in neither (/old: nothing; /new: nothing)',
     decidedBy: ['WS2 → Petal: write entries', 'WS1 → Petal: write entries'],
@@ -226,13 +214,10 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
     ruleOff: {
       rule: 'the lock server times out, and tells another workstation to recover the dead one (lecture 12, crash recovery)',
       bug: 'The lock server waits for the owner of a lock.',
-      patches: [
-        {
-          file: 'frangipani/lock-server.ts',
-          find: 'if (!this.#isLeaseOver(session)) return false;',
-          replace: 'if (owner !== undefined) return false;',
-        },
-      ],
+      patches: inFile('frangipani/lock-server.ts', {
+        find: 'if (!this.#isLeaseOver(session)) return false;',
+        replace: 'if (owner !== undefined) return false;',
+      }),
     },
     anomaly: 'WS2 hangs for as long as WS1 is down',
     decidedBy: ['recover from the log', 'revoke(/) (lost)'],
@@ -342,13 +327,10 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
     ruleOff: {
       rule: 'recovery takes no locks: if a block has the version from before the operation, the dead workstation still has its lock (lecture 12)',
       bug: 'Before a workstation recovers a log, it asks for locks that are released only after the recovery.',
-      patches: [
-        {
-          file: 'frangipani/workstation.ts',
-          find: 'await recover(',
-          replace: "await this.clerk.acquire('file 0', 'exclusive');\n    await recover(",
-        },
-      ],
+      patches: inFile('frangipani/workstation.ts', {
+        find: 'await recover(',
+        replace: "await this.clerk.acquire('file 0', 'exclusive');\n    await recover(",
+      }),
     },
     anomaly: 'deadlock: WS2 gets no answer',
     decidedBy: ['WS2 → Petal: write', 'WS2 → LS: request(/)'],
@@ -396,7 +378,7 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
     ruleOff: {
       rule: 'the owner of a lock cannot use it past its lease (lecture 12)',
       bug: 'A workstation uses its cached copies after its lease has expired.',
-      patches: [{ file: 'frangipani/transaction.ts', find: 'if (!clerk.isValid) await clerk.renewed();', replace: '' }],
+      patches: inFile('frangipani/transaction.ts', { find: 'if (!clerk.isValid) await clerk.renewed();', replace: '' }),
     },
     anomaly: 'WS1 reads the old content',
     decidedBy: ['WS1: gone: / [x]', 'read(/x) → old'],
@@ -427,14 +409,11 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
     ruleOff: {
       rule: 'our Petal rejects late writes, which it detects by their lease and their version (stricter than lecture 12, limitations)',
       bug: 'Petal accepts every write, as in the lecture.',
-      patches: [
-        { file: 'petal/server.ts', find: "if (performance.now() > untilMs) return 'expired';", replace: '' },
-        {
-          file: 'petal/server.ts',
-          find: 'if (block.version > (this.#blocks.get(address)?.version ?? 0)) ',
-          replace: '',
-        },
-      ],
+      patches: inFile(
+        'petal/server.ts',
+        { find: "if (performance.now() > untilMs) return 'expired';", replace: '' },
+        { find: 'if (block.version > (this.#blocks.get(address)?.version ?? 0)) ', replace: '' },
+      ),
     },
     anomaly: 'the content from WS1 stays',
     decidedBy: ['lease is over', 'write content (late)'],
@@ -463,14 +442,11 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
     ruleOff: {
       rule: 'a workstation keeps a lock that it does not use, until somebody wants it (lecture 12, idle)',
       bug: 'Locks are given back after every operation.',
-      patches: [
-        {
-          file: 'frangipani/lock-clerk.ts',
-          find: '--held.users === 0) held.onIdle?.();',
-          replace:
-            '--held.users === 0) {\n      held.onIdle?.();\n      void this.revoke({ session: this.#session, lock, grant: held.grant });\n    }',
-        },
-      ],
+      patches: inFile('frangipani/lock-clerk.ts', {
+        find: '--held.users === 0) held.onIdle?.();',
+        replace:
+          '--held.users === 0) {\n      held.onIdle?.();\n      void this.revoke({ session: this.#session, lock, grant: held.grant });\n    }',
+      }),
     },
     anomaly: 'about 2 times as long',
   },
@@ -519,7 +495,7 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
     ruleOff: {
       rule: 'S2 remembers every block that it wrote alone, and S1 reads those (lecture 12, Petal details)',
       bug: 'A server that comes back takes part at once.',
-      patches: [{ file: 'petal/server.ts', find: 'await this.#share(this.#blocks.keys());', replace: '' }],
+      patches: inFile('petal/server.ts', { find: 'await this.#share(this.#blocks.keys());', replace: '' }),
     },
     anomaly: 'no: WS2 reads nothing',
     decidedBy: ['S2 → S1: copy blocks', 'WS2: / []'],
@@ -554,13 +530,10 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
     ruleOff: {
       rule: 'Paxos or Raft agrees on one primary for each part of the disk (lecture 12)',
       bug: 'Every server that asks becomes the primary.',
-      patches: [
-        {
-          file: 'frangipani/lock-table.ts',
-          find: 'if (next?.number === current.number + 1)',
-          replace: 'if (next !== undefined)',
-        },
-      ],
+      patches: inFile('frangipani/lock-table.ts', {
+        find: 'if (next?.number === current.number + 1)',
+        replace: 'if (next !== undefined)',
+      }),
     },
     anomaly: 'yes: WS2 reads the old content',
   },

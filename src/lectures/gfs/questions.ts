@@ -3,7 +3,7 @@ import { gfs } from '../../compare/systems/gfs.ts';
 import { datacenter, rack } from '../../compare/topology.ts';
 import { clock } from '../../harness/faults/clock.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import { askedAbout } from '../question.ts';
+import { askedAbout, inFile } from '../question.ts';
 import type { Stage } from '../stage.ts';
 
 const FILE = 'log';
@@ -82,13 +82,10 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     ruleOff: {
       rule: 'a primary puts the writes into one order for all replicas (lecture 3)',
       bug: 'Clients send their writes to both replicas in parallel.',
-      patches: [
-        {
-          file: 'two-replicas.ts',
-          find: "rpc(servers[0], 'Write', value)",
-          replace: "Promise.all(servers.map((each) => rpc(each, 'Store', value)))",
-        },
-      ],
+      patches: inFile('two-replicas.ts', {
+        find: "rpc(servers[0], 'Write', value)",
+        replace: "Promise.all(servers.map((each) => rpc(each, 'Store', value)))",
+      }),
     },
     anomaly: 'C3 reads 2, and C4 reads 1',
     decidedBy: ['S1 → S2: Store', 'C1 → S2: Store (late)'],
@@ -111,14 +108,11 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     ruleOff: {
       rule: 'the primary picks the offset of every record (lecture 3, record append)',
       bug: 'The primary reserves an offset only after the others have written there, so it may assign it twice.',
-      patches: [
-        { file: 'gfs/chunkserver.ts', find: 'this.#write(args);', replace: '' },
-        {
-          file: 'gfs/chunkserver.ts',
-          find: "return 'appended';",
-          replace: "return this.#write(args) ? 'appended' : 'failed';",
-        },
-      ],
+      patches: inFile(
+        'gfs/chunkserver.ts',
+        { find: 'this.#write(args);', replace: '' },
+        { find: "return 'appended';", replace: "return this.#write(args) ? 'appended' : 'failed';" },
+      ),
     },
     anomaly: 'yes: one record is gone',
     decidedBy: ['write at 45', 'write at 30 ⇒ [a b d]'],
@@ -156,7 +150,7 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     ruleOff: {
       rule: 'the client retries until the primary says ok: at least once (lecture 3, record append)',
       bug: 'The client treats the first reply as success.',
-      patches: [{ file: 'gfs/client.ts', find: "if (reply === 'appended') return;", replace: 'if (reply) return;' }],
+      patches: inFile('gfs/client.ts', { find: "if (reply === 'appended') return;", replace: 'if (reply) return;' }),
     },
     anomaly: 'once: the file has a, b',
     decidedBy: ['C1 → S1: append', 'append(log, b) → true'],
@@ -182,13 +176,10 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     ruleOff: {
       rule: 'a primary appends only while it has a lease for that version (lecture 3)',
       bug: 'A server appends whenever a client believes it is the primary.',
-      patches: [
-        {
-          file: 'gfs/chunkserver.ts',
-          find: 'return lease?.version === version && performance.now() < lease.untilMs ? lease : undefined;',
-          replace: 'return lease ?? { version, secondaries: [], untilMs: 0 };',
-        },
-      ],
+      patches: inFile('gfs/chunkserver.ts', {
+        find: 'return lease?.version === version && performance.now() < lease.untilMs ? lease : undefined;',
+        replace: 'return lease ?? { version, secondaries: [], untilMs: 0 };',
+      }),
     },
     anomaly: 'no: the file has a, b',
     decidedBy: ['S1 → C1: failed', 'S1: [a c]'],
@@ -211,13 +202,10 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     ruleOff: {
       rule: 'a client that opens a file asks the coordinator, which knows the replicas with the latest version (lecture 3)',
       bug: 'A client opens a file with the list that it has.',
-      patches: [
-        {
-          file: 'gfs/client.ts',
-          find: 'const { coordinator } = this.#runtime.options;\n    for (;;) {',
-          replace: 'const { coordinator } = this.#runtime.options;\n    while (!this.#opened.has(file)) {',
-        },
-      ],
+      patches: inFile('gfs/client.ts', {
+        find: 'const { coordinator } = this.#runtime.options;\n    for (;;) {',
+        replace: 'const { coordinator } = this.#runtime.options;\n    while (!this.#opened.has(file)) {',
+      }),
     },
     anomaly: 'C2 reads a; opened again: a',
     decidedBy: ['C2 → S1: read', 'C2 → S3: read'],
@@ -257,7 +245,7 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     ruleOff: {
       rule: 'a coordinator that restarts loads its last checkpoint, and replays the log after it (paper, section 2.6.3)',
       bug: 'The coordinator replays only its log.',
-      patches: [{ file: 'gfs/operation-log.ts', find: 'persister.readSnapshot() ||', replace: '' }],
+      patches: inFile('gfs/operation-log.ts', { find: 'persister.readSnapshot() ||', replace: '' }),
     },
     anomaly: 'it knows 6 of the 40 files',
   },
@@ -358,7 +346,7 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     ruleOff: {
       rule: 'replicas write records and version numbers to their disks before the client is told (lecture 3)',
       bug: 'Chunkservers keep their chunks in memory only.',
-      patches: [{ file: 'shared/durable-map.ts', find: 'this.#persister.saveState(', replace: 'String(' }],
+      patches: inFile('shared/durable-map.ts', { find: 'this.#persister.saveState(', replace: 'String(' }),
     },
     anomaly: 'no: a reader gets no answer',
     decidedBy: ['C1: read(log) → a', 'S2: gone: version 1, [a]'],
@@ -385,13 +373,10 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     ruleOff: {
       rule: 'replicas write a new version number to their disks (lecture 3)',
       bug: 'A chunkserver saves a new version number only with the next record.',
-      patches: [
-        {
-          file: 'gfs/chunkserver.ts',
-          find: 'chunk.version = version;\n    this.#chunks.set(handle, chunk);',
-          replace: 'chunk.version = version;\nif (isNew) this.#chunks.set(handle, chunk);',
-        },
-      ],
+      patches: inFile('gfs/chunkserver.ts', {
+        find: 'chunk.version = version;\n    this.#chunks.set(handle, chunk);',
+        replace: 'chunk.version = version;\nif (isNew) this.#chunks.set(handle, chunk);',
+      }),
     },
     anomaly: 'no: every replica looks stale',
   },
@@ -410,13 +395,10 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     ruleOff: {
       rule: 'a chunkserver checks its checksums before it answers, and the reader asks another one (paper, section 5.2)',
       bug: 'Chunkservers do not look at their checksums. The reader drops the damaged record by the record’s own checksum.',
-      patches: [
-        {
-          file: 'gfs/chunkserver.ts',
-          find: 'if (isIntact(chunk)) return',
-          replace: 'if (isIntact(chunk) || true) return',
-        },
-      ],
+      patches: inFile('gfs/chunkserver.ts', {
+        find: 'if (isIntact(chunk)) return',
+        replace: 'if (isIntact(chunk) || true) return',
+      }),
     },
     anomaly: 'the reader gets nothing',
     decidedBy: ['S1 → C1: error', 'C1 → S1: read'],
@@ -465,9 +447,10 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     ruleOff: {
       rule: 'chunkservers report what they have, and hear what nobody needs (paper, section 4.4)',
       bug: 'The coordinator ignores reports of chunks that belong to no file.',
-      patches: [
-        { file: 'gfs/coordinator.ts', find: 'return versions === undefined || (', replace: 'return versions && (' },
-      ],
+      patches: inFile('gfs/coordinator.ts', {
+        find: 'return versions === undefined || (',
+        replace: 'return versions && (',
+      }),
     },
     anomaly: 'yes: the chunk is still there',
     decidedBy: ['S3: gone: version 1', 'S3: restarts'],

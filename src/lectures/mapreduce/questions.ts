@@ -1,5 +1,5 @@
 import { rack } from '../../compare/topology.ts';
-import { askedAbout } from '../question.ts';
+import { askedAbout, inFile } from '../question.ts';
 import { firstReducer, outputOf, runJob, slowDown, wordCountWith } from './word-count.ts';
 
 export const MAPREDUCE_QUESTIONS = askedAbout({ system: wordCountWith({}), topology: rack }, [
@@ -55,7 +55,7 @@ export const MAPREDUCE_QUESTIONS = askedAbout({ system: wordCountWith({}), topol
     ruleOff: {
       rule: 'the coordinator runs a map task on a worker that stores its input (lecture 1)',
       bug: 'A worker gets the next task, wherever its input is.',
-      patches: [{ file: 'map-reduce/coordinator.ts', find: 'local ?? ', replace: '' }],
+      patches: inFile('map-reduce/coordinator.ts', { find: 'local ?? ', replace: '' }),
     },
     anomaly: '2 of 4 splits cross the network',
     decidedBy: ['coordinator → W1: map 1', 'read split 0'],
@@ -75,13 +75,10 @@ export const MAPREDUCE_QUESTIONS = askedAbout({ system: wordCountWith({}), topol
     ruleOff: {
       rule: 'reduce tasks begin after all maps have finished, since any map may emit any key (lecture 1)',
       bug: 'Reduce tasks begin when all maps have been handed out.',
-      patches: [
-        {
-          file: 'map-reduce/coordinator.ts',
-          find: 'this.#maps.some(isOpen)',
-          replace: 'this.#maps.some((task) => isOpen(task) && task.copies === 0)',
-        },
-      ],
+      patches: inFile('map-reduce/coordinator.ts', {
+        find: 'this.#maps.some(isOpen)',
+        replace: 'this.#maps.some((task) => isOpen(task) && task.copies === 0)',
+      }),
     },
     anomaly: 'the output counts 675 of 1200 words',
     decidedBy: ['W1: has maps 1', 'coordinator → W4: reduce 0'],
@@ -119,7 +116,7 @@ export const MAPREDUCE_QUESTIONS = askedAbout({ system: wordCountWith({}), topol
     ruleOff: {
       rule: 'the coordinator starts a second copy of the last few tasks (lecture 1, stragglers)',
       bug: 'Every task runs once.',
-      patches: [{ file: 'map-reduce/coordinator.ts', find: ' ?? straggler', replace: '' }],
+      patches: inFile('map-reduce/coordinator.ts', { find: ' ?? straggler', replace: '' }),
     },
     anomaly: 'yes: the job takes 13.21 s',
     decidedBy: ['coordinator → W3: map 1', 'W1: has maps 1'],
@@ -142,13 +139,10 @@ export const MAPREDUCE_QUESTIONS = askedAbout({ system: wordCountWith({}), topol
     ruleOff: {
       rule: 'a dead worker’s completed map tasks run again, since their output was on its disk (lecture 1)',
       bug: 'A completed task never runs again.',
-      patches: [
-        {
-          file: 'map-reduce/coordinator.ts',
-          find: 'if (task.doneAt === worker) task.doneAt = null;',
-          replace: 'void task;',
-        },
-      ],
+      patches: inFile('map-reduce/coordinator.ts', {
+        find: 'if (task.doneAt === worker) task.doneAt = null;',
+        replace: 'void task;',
+      }),
     },
     anomaly: 'no: the reduces ask the dead worker forever',
     decidedBy: ['coordinator → W1: map 0', 'fetch output of map 0 (lost)'],
@@ -172,13 +166,10 @@ export const MAPREDUCE_QUESTIONS = askedAbout({ system: wordCountWith({}), topol
     ruleOff: {
       rule: 'Map and Reduce are pure functions, so a second run gives the same output (lecture 1, fault tolerance)',
       bug: 'Map draws random numbers.',
-      patches: [
-        {
-          file: 'map-reduce/worker.ts',
-          find: "text.split(' ')",
-          replace: "text.split(' ').map(() => 'abcd'[Math.floor(Math.random() * 4)])",
-        },
-      ],
+      patches: inFile('map-reduce/worker.ts', {
+        find: "text.split(' ')",
+        replace: "text.split(' ').map(() => 'abcd'[Math.floor(Math.random() * 4)])",
+      }),
     },
     anomaly: 'the output counts 1192 of 1200 words',
   },
@@ -200,7 +191,7 @@ export const MAPREDUCE_QUESTIONS = askedAbout({ system: wordCountWith({}), topol
     ruleOff: {
       rule: 'each worker writes a file of its own, and an atomic rename makes one of them the output (lecture 1)',
       bug: 'Workers write straight into the output file.',
-      patches: [{ file: 'map-reduce/worker.ts', find: 'const [file, to] =', replace: 'const [, to, file = to] =' }],
+      patches: inFile('map-reduce/worker.ts', { find: 'const [file, to] =', replace: 'const [, to, file = to] =' }),
     },
     anomaly: 'the output counts 1500 of 1200 words',
     decidedBy: ['W3 → GFS: rename to out-0', 'a,300 a,300'],

@@ -2,12 +2,7 @@ import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Stage } from '../stage.ts';
 
 /** Nodes of the primary region: two web servers, and the database and the cache server of the key `k`. */
-export interface Cast {
-  one: SimNode;
-  two: SimNode;
-  database: SimNode;
-  cache: SimNode;
-}
+type Cast = Record<'one' | 'two' | 'database' | 'cache', SimNode>;
 
 /** Stores v1 under `k`. No cache has the key. */
 export async function storeV1(stage: Stage): Promise<Cast> {

@@ -1,7 +1,7 @@
 import { memcache, memcacheWith } from '../../compare/systems/memcache.ts';
 import { threeRegions } from '../../compare/topology.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import { askedAbout } from '../question.ts';
+import { askedAbout, inFile } from '../question.ts';
 import { countersOf, nameEurope, nameParties, queriesOf, storeV1, valueOfK } from './cast.ts';
 
 export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: threeRegions }, [
@@ -64,7 +64,7 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
     ruleOff: {
       rule: 'after a delete, a cold cluster ignores set()s for two seconds (lecture 16, race 2)',
       bug: 'A cold cluster takes values at any time.',
-      patches: [{ file: 'memcache/cache-server.ts', find: ' || nowMs < entry.ignoresUntilMs', replace: '' }],
+      patches: inFile('memcache/cache-server.ts', { find: ' || nowMs < entry.ignoresUntilMs', replace: '' }),
     },
     anomaly: 'C2 reads v1, and then v1',
     decidedBy: ['ignored', 'set(k, v1)'],
@@ -106,7 +106,7 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
     ruleOff: {
       rule: 'each write has a mark of its own, which only that write clears (stricter than lecture 16, race 3)',
       bug: 'The first write that arrives clears the marks of later ones.',
-      patches: [{ file: 'memcache/cache-server.ts', find: '.remote.delete(write);', replace: '.remote.clear();' }],
+      patches: inFile('memcache/cache-server.ts', { find: '.remote.delete(write);', replace: '.remote.clear();' }),
     },
     anomaly: 'no: C2 reads an older value',
     decidedBy: ['miss, remote', 'gone: k remote'],
@@ -169,13 +169,10 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
     ruleOff: {
       rule: 'deletes are sent from the database’s log until they arrive, since a missed one means unbounded staleness (lecture 16)',
       bug: 'The database sends each delete once.',
-      patches: [
-        {
-          file: 'memcache/database.ts',
-          find: 'callUntilAnswered(this.#runtime, cache,',
-          replace: 'this.#runtime.rpc(cache,',
-        },
-      ],
+      patches: inFile('memcache/database.ts', {
+        find: 'callUntilAnswered(this.#runtime, cache,',
+        replace: 'this.#runtime.rpc(cache,',
+      }),
     },
     anomaly: 'C1 reads v1',
     decidedBy: ['invalidate(k) ⇒ gone', 'invalidate(k) (lost)'],
@@ -200,18 +197,14 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
     ruleOff: {
       rule: 'the delete comes after the write, so it also removes what others have cached meanwhile (lecture 16, Figure 1)',
       bug: 'A client deletes the key, and then writes.',
-      patches: [
+      patches: inFile(
+        'memcache/web-server.ts',
         {
-          file: 'memcache/web-server.ts',
           find: '    if (databases[0] !== primary[0])',
           replace: '    await cache.delete({ key });\n    if (databases[0] !== primary[0])',
         },
-        {
-          file: 'memcache/web-server.ts',
-          find: "'Write', args);\n    await cache.delete({ key });",
-          replace: "'Write', args);",
-        },
-      ],
+        { find: "'Write', args);\n    await cache.delete({ key });", replace: "'Write', args);" },
+      ),
     },
     anomaly: 'C1 reads v1',
     decidedBy: ['delete(k)', 'delete(k)'],
@@ -267,13 +260,10 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
     ruleOff: {
       rule: 'mc gives just the first missing client a lease, and tells others to try again (lecture 16)',
       bug: 'Everybody who misses gets a lease.',
-      patches: [
-        {
-          file: 'memcache/cache-server.ts',
-          find: 'isPeek || (entry.lease !== undefined && nowMs < entry.lease.untilMs)',
-          replace: 'isPeek',
-        },
-      ],
+      patches: inFile('memcache/cache-server.ts', {
+        find: 'isPeek || (entry.lease !== undefined && nowMs < entry.lease.untilMs)',
+        replace: 'isPeek',
+      }),
     },
     anomaly: '30 of the 30 requests',
     decidedBy: ['try again', 'C1 → DB: read k'],
@@ -297,13 +287,10 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
     ruleOff: {
       rule: 'a lease expires (paper, section 3.2.1)',
       bug: 'A lease lasts until its client has set the value.',
-      patches: [
-        {
-          file: 'memcache/cache-server.ts',
-          find: 'entry.lease !== undefined && nowMs < entry.lease.untilMs',
-          replace: 'entry.lease !== undefined',
-        },
-      ],
+      patches: inFile('memcache/cache-server.ts', {
+        find: 'entry.lease !== undefined && nowMs < entry.lease.untilMs',
+        replace: 'entry.lease !== undefined',
+      }),
     },
     anomaly: 'no, everybody waits for C1',
     decidedBy: ['C2: miss', 'try again'],
@@ -348,7 +335,7 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
     ruleOff: {
       rule: 'values in Gutter expire quickly, so that it needs no deletes (paper, section 3.3; lecture 16, The Question)',
       bug: 'Gutter keeps values like other caches.',
-      patches: [{ file: 'memcache/cache-server.ts', find: 'this.#options.expiryMs ?? Infinity', replace: 'Infinity' }],
+      patches: inFile('memcache/cache-server.ts', { find: 'this.#options.expiryMs ?? Infinity', replace: 'Infinity' }),
     },
     anomaly: 'they read v1 at first, and v1 a second later',
     decidedBy: ['Gutter → C2: miss', 'Gutter → C2: hit: v1'],

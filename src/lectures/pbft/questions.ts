@@ -1,7 +1,7 @@
 import { pbft } from '../../compare/systems/pbft.ts';
 import { rack } from '../../compare/topology.ts';
 import { within } from '../../testkit/lab-test/within.ts';
-import { askedAbout } from '../question.ts';
+import { askedAbout, inFile } from '../question.ts';
 import { castOf, corrupt, inspect, SUSPECTED_MS, tellTwoExplanations } from './cast.ts';
 
 export const PBFT_QUESTIONS = askedAbout({ system: pbft, topology: rack }, [
@@ -51,10 +51,11 @@ export const PBFT_QUESTIONS = askedAbout({ system: pbft, topology: rack }, [
     ruleOff: {
       rule: 'backups compare what they were told: a request needs 2f matching prepares (PBFT, section 4.2)',
       bug: 'A replica executes a request as soon as it has the pre-prepare.',
-      patches: [
-        { file: 'pbft/replica.ts', find: 'commits.length < this.#group.quorum || ', replace: '' },
-        { file: 'pbft/replica.ts', find: 'if (prepares.length < this.#group.quorum - 1) return;', replace: '' },
-      ],
+      patches: inFile(
+        'pbft/replica.ts',
+        { find: 'commits.length < this.#group.quorum || ', replace: '' },
+        { find: 'if (prepares.length < this.#group.quorum - 1) return;', replace: '' },
+      ),
     },
     anomaly: 'honest replicas execute different things as number 1',
     decidedBy: ['pre-prepare #1: no-op', 'pre-prepare #1: no-op'],
@@ -93,7 +94,7 @@ export const PBFT_QUESTIONS = askedAbout({ system: pbft, topology: rack }, [
     ruleOff: {
       rule: 'a client that waits tells all replicas, and they replace a primary that does nothing (PBFT, section 4.1)',
       bug: 'A client asks the primary alone.',
-      patches: [{ file: 'pbft/client.ts', find: '; asked = replicas)', replace: '; )' }],
+      patches: inFile('pbft/client.ts', { find: '; asked = replicas)', replace: '; )' }),
     },
     anomaly: 'no: the backups never hear of it',
     decidedBy: ['C1 → R1: request', 'C1 → R0: request'],
@@ -113,7 +114,7 @@ export const PBFT_QUESTIONS = askedAbout({ system: pbft, topology: rack }, [
     ruleOff: {
       rule: 'a replica joins a view change only when f + 1 others ask for it (PBFT, section 4.5.2)',
       bug: 'A replica joins any view change.',
-      patches: [{ file: 'pbft/replica.ts', find: 'later.length > this.#group.f', replace: 'later.length > 0' }],
+      patches: inFile('pbft/replica.ts', { find: 'later.length > this.#group.f', replace: 'later.length > 0' }),
     },
     anomaly: 'yes: one liar can depose a primary',
     decidedBy: ['R3 → R0: view-change 1', 'R3 → R0: view-change 1'],
@@ -150,7 +151,7 @@ export const PBFT_QUESTIONS = askedAbout({ system: pbft, topology: rack }, [
     ruleOff: {
       rule: 'a replica executes only after 2f + 1 commits, so that every view change hears of the request (PBFT, section 4.2)',
       bug: 'A replica executes a request as soon as it is prepared.',
-      patches: [{ file: 'pbft/replica.ts', find: 'commits.length < this.#group.quorum || ', replace: '' }],
+      patches: inFile('pbft/replica.ts', { find: 'commits.length < this.#group.quorum || ', replace: '' }),
     },
     anomaly: 'R1 ends with x = A, and R3 with x = B',
     decidedBy: ['R3: 1 executed', 'R3: 1 executed'],
@@ -179,13 +180,10 @@ export const PBFT_QUESTIONS = askedAbout({ system: pbft, topology: rack }, [
     ruleOff: {
       rule: 'backups compute from the signed view changes what a new view must contain (PBFT, section 4.4)',
       bug: 'Backups believe the list of the new primary.',
-      patches: [
-        {
-          file: 'pbft/group.ts',
-          find: 'if (digestOf(offered) !== digestOf(carriedOver(viewChanges))) return false;',
-          replace: '',
-        },
-      ],
+      patches: inFile('pbft/group.ts', {
+        find: 'if (digestOf(offered) !== digestOf(carriedOver(viewChanges))) return false;',
+        replace: '',
+      }),
     },
     anomaly: 'no: R3 goes on without it',
     decidedBy: ['new-view 2', 'R3: new-view 1'],

@@ -2,7 +2,7 @@ import { ray } from '../../compare/systems/ray.ts';
 import { rack } from '../../compare/topology.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { within } from '../../testkit/lab-test/within.ts';
-import { askedAbout } from '../question.ts';
+import { askedAbout, inFile } from '../question.ts';
 import type { Stage } from '../stage.ts';
 
 /** The programs of the questions are waiting at this time, ms. */
@@ -60,7 +60,7 @@ export const RAY_QUESTIONS = askedAbout({ system: ray, topology: rack }, [
     ruleOff: {
       rule: 'large results stay in the object store, and tasks get them by reference (Wang et al., Ownership)',
       bug: 'Every result goes back to the caller, as with RPC.',
-      patches: [{ file: 'ray/worker.ts', find: 'INLINE_BYTES = 32', replace: 'INLINE_BYTES = Infinity' }],
+      patches: inFile('ray/worker.ts', { find: 'INLINE_BYTES = 32', replace: 'INLINE_BYTES = Infinity' }),
     },
     anomaly: 'yes: the driver gets each result, and sends it on',
     decidedBy: ['double(object at W1)', 'double(1000 bytes)'],
@@ -78,7 +78,7 @@ export const RAY_QUESTIONS = askedAbout({ system: ray, topology: rack }, [
     ruleOff: {
       rule: 'the owner frees a value when no function, task or borrower refers to it (Wang et al., Ownership)',
       bug: 'Nobody counts references.',
-      patches: [{ file: 'ray/ownership-table.ts', find: 'if (--future.references > 0) return;', replace: 'return;' }],
+      patches: inFile('ray/ownership-table.ts', { find: 'if (--future.references > 0) return;', replace: 'return;' }),
     },
     anomaly: '2 objects',
     decidedBy: ['free', 'still needed?'],
@@ -102,7 +102,7 @@ export const RAY_QUESTIONS = askedAbout({ system: ray, topology: rack }, [
     ruleOff: {
       rule: 'a task tells its caller which futures it goes on borrowing (Wang et al., Ownership)',
       bug: 'The owner counts only the tasks that it has submitted itself.',
-      patches: [{ file: 'ray/ownership-table.ts', find: 'if (!borrowed.includes(id))', replace: 'if (true)' }],
+      patches: inFile('ray/ownership-table.ts', { find: 'if (!borrowed.includes(id))', replace: 'if (true)' }),
     },
     anomaly: 'no: W3 has a dangling reference',
     decidedBy: ['tell me when the loan ends', 'driver → W1: free'],
@@ -122,13 +122,10 @@ export const RAY_QUESTIONS = askedAbout({ system: ray, topology: rack }, [
     ruleOff: {
       rule: 'the owner keeps the tasks that made a value, and runs them again (Wang et al., Ownership)',
       bug: 'The owner keeps no lineage.',
-      patches: [
-        {
-          file: 'ray/ownership-table.ts',
-          find: 'if (future.place === known) future.place = undefined;',
-          replace: "return { error: 'lost' };",
-        },
-      ],
+      patches: inFile('ray/ownership-table.ts', {
+        find: 'if (future.place === known) future.place = undefined;',
+        replace: "return { error: 'lost' };",
+      }),
     },
     anomaly: 'no: the program fails',
     decidedBy: ['double(object at W1)', 'driver → W3: lost'],
@@ -147,7 +144,7 @@ export const RAY_QUESTIONS = askedAbout({ system: ray, topology: rack }, [
     ruleOff: {
       rule: 'tasks share the fate of their owner, and the owner’s owner runs everything again (Wang et al., Ownership)',
       bug: 'An owner does not repeat a task whose worker has died.',
-      patches: [{ file: 'ray/ownership-table.ts', find: 'ATTEMPTS = 6', replace: 'ATTEMPTS = 1' }],
+      patches: inFile('ray/ownership-table.ts', { find: 'ATTEMPTS = 6', replace: 'ATTEMPTS = 1' }),
     },
     anomaly: 'no: the program fails',
     decidedBy: ['driver → W2: own()', 'W1: crashes'],
@@ -166,7 +163,7 @@ export const RAY_QUESTIONS = askedAbout({ system: ray, topology: rack }, [
     ruleOff: {
       rule: 'objects share the fate of their owner (Wang et al., Ownership)',
       bug: 'A store frees only what it is told to.',
-      patches: [{ file: 'ray/worker.ts', find: 'isOwned !== true', replace: 'isOwned === false' }],
+      patches: inFile('ray/worker.ts', { find: 'isOwned !== true', replace: 'isOwned === false' }),
     },
     anomaly: 'yes: the memory leaks',
     decidedBy: ['stores 0', 'still needed? (lost)'],
@@ -183,13 +180,10 @@ export const RAY_QUESTIONS = askedAbout({ system: ray, topology: rack }, [
     ruleOff: {
       rule: 'the owner restarts a lost actor; restoring its state is left to the application (Wang et al., Ownership)',
       bug: 'The owner goes on calling the dead actor.',
-      patches: [
-        {
-          file: 'ray/ownership-table.ts',
-          find: 'if (actor !== undefined) await this.locate(actor, worker);',
-          replace: '',
-        },
-      ],
+      patches: inFile('ray/ownership-table.ts', {
+        find: 'if (actor !== undefined) await this.locate(actor, worker);',
+        replace: '',
+      }),
     },
     anomaly: 'an error',
     decidedBy: ['driver → W2: counter()', 'W1: crashes'],

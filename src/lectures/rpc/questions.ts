@@ -2,7 +2,7 @@ import { crawler } from '../../compare/systems/crawler.ts';
 import { atMostOnce, bestEffort, slowServer } from '../../compare/systems/rpc.ts';
 import { rack, threeRegions } from '../../compare/topology.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import { askedAbout } from '../question.ts';
+import { askedAbout, inFile } from '../question.ts';
 import type { Stage } from '../stage.ts';
 import { recordsIn } from './records-in.ts';
 
@@ -66,7 +66,7 @@ export const THREAD_QUESTIONS = askedAbout({ system: crawler, topology: threeReg
     ruleOff: {
       rule: 'a thread that starts others has to wait until they have ended (lecture 2, crawler)',
       bug: 'The crawler starts a thread for each link, and does not wait for them.',
-      patches: [{ file: 'crawler/crawler.ts', find: 'await serial(', replace: 'void serial(' }],
+      patches: inFile('crawler/crawler.ts', { find: 'await serial(', replace: 'void serial(' }),
     },
     anomaly: 'it ends with 1 of 8 pages',
     decidedBy: ['fetch 1/news', 'serial(0/home) → done'],
@@ -85,10 +85,11 @@ export const THREAD_QUESTIONS = askedAbout({ system: crawler, topology: threeReg
     ruleOff: {
       rule: 'a lock makes checking and updating shared data atomic (lecture 2, ConcurrentMutex)',
       bug: 'The threads share the set of fetched pages without a lock.',
-      patches: [
-        { file: 'crawler/crawler.ts', find: 'await fetched.lock.lock();', replace: '' },
-        { file: 'crawler/crawler.ts', find: 'fetched.lock.unlock();', replace: '' },
-      ],
+      patches: inFile(
+        'crawler/crawler.ts',
+        { find: 'await fetched.lock.lock();', replace: '' },
+        { find: 'fetched.lock.unlock();', replace: '' },
+      ),
     },
     anomaly: 'a page is fetched twice',
   },
@@ -105,7 +106,7 @@ export const THREAD_QUESTIONS = askedAbout({ system: crawler, topology: threeReg
     ruleOff: {
       rule: 'threads wait for the network at the same time (lecture 2, I/O concurrency)',
       bug: 'The crawler waits for each thread before it starts the next one.',
-      patches: [{ file: 'crawler/crawler.ts', find: 'void concurrentMutex(', replace: 'await concurrentMutex(' }],
+      patches: inFile('crawler/crawler.ts', { find: 'void concurrentMutex(', replace: 'await concurrentMutex(' }),
     },
     anomaly: 'it takes 0.6 seconds',
   },
@@ -131,7 +132,7 @@ export const THREAD_QUESTIONS = askedAbout({ system: crawler, topology: threeReg
     ruleOff: {
       rule: 'nothing but the number of links limits the threads (lecture 2, how many concurrent threads?)',
       bug: 'The crawler waits for each thread before it starts the next one.',
-      patches: [{ file: 'crawler/crawler.ts', find: 'void concurrentMutex(', replace: 'await concurrentMutex(' }],
+      patches: inFile('crawler/crawler.ts', { find: 'void concurrentMutex(', replace: 'await concurrentMutex(' }),
     },
     anomaly: '1 at once',
   },
@@ -149,7 +150,7 @@ export const THREAD_QUESTIONS = askedAbout({ system: crawler, topology: threeReg
     ruleOff: {
       rule: 'each worker sends exactly once, and the coordinator counts the workers (lecture 2, ConcurrentChannel)',
       bug: 'The coordinator does not count the workers that have sent.',
-      patches: [{ file: 'crawler/crawler.ts', find: 'workers > 0; workers--', replace: 'workers > 0; ' }],
+      patches: inFile('crawler/crawler.ts', { find: 'workers > 0; workers--', replace: 'workers > 0; ' }),
     },
     anomaly: 'no: it waits forever',
   },
@@ -167,7 +168,7 @@ export const THREAD_QUESTIONS = askedAbout({ system: crawler, topology: threeReg
     ruleOff: {
       rule: 'a sender waits until somebody receives, so one thread cannot do both (lecture 2, channels)',
       bug: 'The coordinator itself sends the first URL.',
-      patches: [{ file: 'crawler/crawler.ts', find: 'void links.send([url]);', replace: 'await links.send([url]);' }],
+      patches: inFile('crawler/crawler.ts', { find: 'void links.send([url]);', replace: 'await links.send([url]);' }),
     },
     anomaly: 'it waits forever',
   },
@@ -209,13 +210,10 @@ export const RPC_QUESTIONS = askedAbout({ system: atMostOnce, topology: rack }, 
     ruleOff: {
       rule: 'best effort will do for operations that change nothing when they are repeated (lecture 2)',
       bug: 'The operation adds 10 to x.',
-      patches: [
-        {
-          file: 'rpc/server.ts',
-          find: 'this.#values.set(call.key, call.value);',
-          replace: 'this.#values.set(call.key, String(Number(this.#values.get(call.key) ?? 0) + Number(call.value)));',
-        },
-      ],
+      patches: inFile('rpc/server.ts', {
+        find: 'this.#values.set(call.key, call.value);',
+        replace: 'this.#values.set(call.key, String(Number(this.#values.get(call.key) ?? 0) + Number(call.value)));',
+      }),
     },
     anomaly: 'no: x = 20',
     decidedBy: [/Put x = 10$/, '⇒ x = 20'],
@@ -275,7 +273,7 @@ export const RPC_QUESTIONS = askedAbout({ system: atMostOnce, topology: rack }, 
     ruleOff: {
       rule: 'with every request, the client reports the number up to which it has seen all replies (lecture 2)',
       bug: 'The server never forgets a result.',
-      patches: [{ file: 'rpc/server.ts', find: 'this.#replies.forget(xid.client, seen);', replace: '' }],
+      patches: inFile('rpc/server.ts', { find: 'this.#replies.forget(xid.client, seen);', replace: '' }),
     },
     anomaly: 'it keeps 100 of the 100 results',
   },
@@ -308,7 +306,7 @@ export const RPC_QUESTIONS = askedAbout({ system: atMostOnce, topology: rack }, 
     ruleOff: {
       rule: 'a request that is being executed is marked as pending, and its duplicates wait (lecture 2)',
       bug: 'The server checks only for requests that already have a result.',
-      patches: [{ file: 'rpc/server.ts', find: 'this.#running.get(name) ?? ', replace: '' }],
+      patches: inFile('rpc/server.ts', { find: 'this.#running.get(name) ?? ', replace: '' }),
     },
     anomaly: '4 records',
     decidedBy: ['server: list = record', 'server: list = record, record'],
@@ -331,13 +329,10 @@ export const RPC_QUESTIONS = askedAbout({ system: atMostOnce, topology: rack }, 
     ruleOff: {
       rule: 'the server writes to its disk which requests it has executed (lecture 2)',
       bug: 'The table of executed requests is in memory only, so the restarted server treats the duplicate as a new request.',
-      patches: [
-        {
-          file: 'rpc/server.ts',
-          find: 'this.#execute(JSON.parse(line))',
-          replace: 'this.#apply(JSON.parse(line).call)',
-        },
-      ],
+      patches: inFile('rpc/server.ts', {
+        find: 'this.#execute(JSON.parse(line))',
+        replace: 'this.#apply(JSON.parse(line).call)',
+      }),
     },
     anomaly: '2 records',
     decidedBy: [/Append list = record, XID 1$/, '⇒ list = record, record'],
@@ -365,7 +360,7 @@ export const RPC_QUESTIONS = askedAbout({ system: atMostOnce, topology: rack }, 
     ruleOff: {
       rule: 'the disk has the duplicate information as long as it has the data (lecture 2, what if the server crashes?)',
       bug: 'The snapshot has only keys and values.',
-      patches: [{ file: 'rpc/server.ts', find: 'new ReplyTable(replies)', replace: 'new ReplyTable()' }],
+      patches: inFile('rpc/server.ts', { find: 'new ReplyTable(replies)', replace: 'new ReplyTable()' }),
     },
     anomaly: '2 records',
     decidedBy: [/Append list = record, XID 1$/, '⇒ list = record, record'],

@@ -4,7 +4,7 @@ import { spanner, spannerWith } from '../../compare/systems/spanner.ts';
 import { datacenter, rack, threeRegions } from '../../compare/topology.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { ManualTransaction } from '../manual-transaction.ts';
-import { askedAbout } from '../question.ts';
+import { askedAbout, inFile } from '../question.ts';
 import type { Stage } from '../stage.ts';
 
 /** Keys in different groups, by the number of their group. */
@@ -99,13 +99,10 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
     ruleOff: {
       rule: 'each shard first acquires a lock on the record, also to read it (lecture 13: two-phase locking ensures serializability)',
       bug: 'Writers do not wait for those who have read.',
-      patches: [
-        {
-          file: 'spanner/lock-table.ts',
-          find: "(mode === 'write' || other.held.get(key) === 'write')",
-          replace: "other.held.get(key) === 'write'",
-        },
-      ],
+      patches: inFile('spanner/lock-table.ts', {
+        find: "(mode === 'write' || other.held.get(key) === 'write')",
+        replace: "other.held.get(key) === 'write'",
+      }),
     },
     anomaly: 'nobody is left',
     decidedBy: ['its holder is wounded', 'vote yes'],
@@ -192,13 +189,10 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
     ruleOff: {
       rule: 'read-only transactions read at the local replica, without locks and two-phase commit (lecture 13)',
       bug: 'A transaction that only reads goes to the leaders and takes locks, like any other.',
-      patches: [
-        {
-          file: 'spanner/client.ts',
-          find: "return request.steps.every(({ op }) => op === 'read') ? this.#readOnly(request) : this.#readWrite(request);",
-          replace: 'return request.steps.length === 0 ? this.#readOnly(request) : this.#readWrite(request);',
-        },
-      ],
+      patches: inFile('spanner/client.ts', {
+        find: "return request.steps.every(({ op }) => op === 'read') ? this.#readOnly(request) : this.#readWrite(request);",
+        replace: 'return request.steps.length === 0 ? this.#readOnly(request) : this.#readWrite(request);',
+      }),
     },
     anomaly: 'some round trips over the ocean',
     decidedBy: ['read x @', 'lock and read x'],
@@ -288,13 +282,10 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
     ruleOff: {
       rule: 'the commit timestamp is not below any prepare timestamp (paper, section 4.2.1)',
       bug: 'The coordinator chooses the least of the prepare timestamps, up to which a group may have answered readers already.',
-      patches: [
-        {
-          file: 'spanner/coordinator.ts',
-          find: 'decide(Math.max(...(known as number[])))',
-          replace: 'decide(Math.min(...(known as number[])))',
-        },
-      ],
+      patches: inFile('spanner/coordinator.ts', {
+        find: 'decide(Math.max(...(known as number[])))',
+        replace: 'decide(Math.min(...(known as number[])))',
+      }),
     },
     anomaly: 'the reader sees half a transfer',
     decidedBy: ['commits @', 'commits @'],
@@ -350,13 +341,10 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
     ruleOff: {
       rule: 'nobody sees a value before its timestamp has certainly passed (lecture 13, commit wait)',
       bug: 'A replica shows a version as soon as it has it.',
-      patches: [
-        {
-          file: 'spanner/snapshot-reader.ts',
-          find: 'await this.#trueTime.untilAfter(Math.max(...versions.map((version) => version?.ts ?? 0)));',
-          replace: '',
-        },
-      ],
+      patches: inFile('spanner/snapshot-reader.ts', {
+        find: 'await this.#trueTime.untilAfter(Math.max(...versions.map((version) => version?.ts ?? 0)));',
+        replace: '',
+      }),
     },
     anomaly: 'yes: the later reader sees the old value',
     decidedBy: ['has waited until', 'though TT.now()'],
@@ -381,13 +369,10 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
     ruleOff: {
       rule: 'leaders send writes in timestamp order, also after those of earlier leaders (lecture 13, safe time)',
       bug: 'A new leader chooses timestamps by its clock alone, and not above those in its log.',
-      patches: [
-        {
-          file: 'spanner/leader.ts',
-          find: 'Math.max(atLeast, this.#lastTs + STEP_MS, this.state.lastTs + STEP_MS)',
-          replace: 'Math.max(atLeast, this.#lastTs + STEP_MS)',
-        },
-      ],
+      patches: inFile('spanner/leader.ts', {
+        find: 'Math.max(atLeast, this.#lastTs + STEP_MS, this.state.lastTs + STEP_MS)',
+        replace: 'Math.max(atLeast, this.#lastTs + STEP_MS)',
+      }),
     },
     anomaly: 'x = 1',
     decidedBy: [/commits @\d+; TT.now.. = .-/, /commits @\d+; TT.now.. = .-/],

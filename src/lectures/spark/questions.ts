@@ -1,7 +1,7 @@
 import { spark } from '../../compare/systems/spark.ts';
 import { datacenter } from '../../compare/topology.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import { askedAbout } from '../question.ts';
+import { askedAbout, inFile } from '../question.ts';
 import { counted, driverOf, LINES, linksIn, pointsIn, run, tasksOf } from './cluster.ts';
 
 export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter }, [
@@ -19,13 +19,10 @@ export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter 
     ruleOff: {
       rule: 'all records with a key are considered together (lecture 15, wide dependencies)',
       bug: 'Partitions are not shuffled.',
-      patches: [
-        {
-          file: 'spark/rdd.ts',
-          find: 'if (this.lineage.isPartitioned && this.lineage.partitions === partitions) return this;',
-          replace: 'if (partitions > 0) return this;',
-        },
-      ],
+      patches: inFile('spark/rdd.ts', {
+        find: 'if (this.lineage.isPartitioned && this.lineage.partitions === partitions) return this;',
+        replace: 'if (partitions > 0) return this;',
+      }),
     },
     anomaly: 'u2 has rank: 1',
   },
@@ -43,14 +40,11 @@ export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter 
     ruleOff: {
       rule: 'transformations only build a lineage graph; actions trigger the computation (lecture 15, lazy)',
       bug: 'Every RDD is computed as soon as it is made.',
-      patches: [
-        {
-          file: 'spark/spark-context.ts',
-          find: 'const id = this.#rdds.push(rdd) - 1;',
-          replace:
-            "const id = this.#rdds.push(rdd) - 1;\n    void Promise.resolve().then(() => this.#act(rdd, 'collect'));",
-        },
-      ],
+      patches: inFile('spark/spark-context.ts', {
+        find: 'const id = this.#rdds.push(rdd) - 1;',
+        replace:
+          "const id = this.#rdds.push(rdd) - 1;\n    void Promise.resolve().then(() => this.#act(rdd, 'collect'));",
+      }),
     },
     anomaly: 'they have run 28 tasks',
   },
@@ -99,13 +93,10 @@ export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter 
     ruleOff: {
       rule: 'no shuffle for data that is partitioned in the same way already (lecture 15, controlled partitioning)',
       bug: 'Spark does not know how the ranks are partitioned, and shuffles them for the join.',
-      patches: [
-        {
-          file: 'spark/page-rank.ts',
-          find: 'links4.join(ranks)',
-          replace: 'links4.join(ranks.map((pair) => pair))',
-        },
-      ],
+      patches: inFile('spark/page-rank.ts', {
+        find: 'links4.join(ranks)',
+        replace: 'links4.join(ranks.map((pair) => pair))',
+      }),
     },
     anomaly: '2 in each iteration',
   },
@@ -126,7 +117,7 @@ export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter 
     ruleOff: {
       rule: 'cache() keeps an RDD in memory for the next use (lecture 15)',
       bug: 'Nothing is kept in memory.',
-      patches: [{ file: 'spark/rdd.ts', find: 'this.isCached = true;', replace: 'this.isCached = false;' }],
+      patches: inFile('spark/rdd.ts', { find: 'this.isCached = true;', replace: 'this.isCached = false;' }),
     },
     anomaly: 'yes: all take equally long',
   },
@@ -148,7 +139,7 @@ export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter 
     ruleOff: {
       rule: 'data stays in memory between transformations (lecture 15, summary)',
       bug: 'Spark reads its input in every iteration, too. It still saves MapReduce’s shuffle.',
-      patches: [{ file: 'spark/rdd.ts', find: 'this.isCached = true;', replace: 'this.isCached = false;' }],
+      patches: inFile('spark/rdd.ts', { find: 'this.isCached = true;', replace: 'this.isCached = false;' }),
     },
     anomaly: '2 times as fast',
   },
@@ -168,13 +159,10 @@ export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter 
     ruleOff: {
       rule: 'the ranks of an iteration stay in memory, and are not written to GFS (lecture 15)',
       bug: 'Every iteration is written to GFS, and read again.',
-      patches: [
-        {
-          file: 'spark/page-rank.ts',
-          find: 'if (checkpointEvery !== undefined && i % checkpointEvery === 0) ranks.checkpoint();',
-          replace: 'if (i !== checkpointEvery) ranks.checkpoint();',
-        },
-      ],
+      patches: inFile('spark/page-rank.ts', {
+        find: 'if (checkpointEvery !== undefined && i % checkpointEvery === 0) ranks.checkpoint();',
+        replace: 'if (i !== checkpointEvery) ranks.checkpoint();',
+      }),
     },
     anomaly: 'not faster',
   },
@@ -205,13 +193,10 @@ export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter 
     ruleOff: {
       rule: 'with narrow dependencies, only lost partitions are computed again (lecture 15, fault tolerance)',
       bug: 'After a crash the driver forgets where all cached partitions are, and finds some only by chance.',
-      patches: [
-        {
-          file: 'spark/driver.ts',
-          find: 'if (worker === lost) this.#cached.delete(name);',
-          replace: 'this.#cached.delete(name);',
-        },
-      ],
+      patches: inFile('spark/driver.ts', {
+        find: 'if (worker === lost) this.#cached.delete(name);',
+        replace: 'this.#cached.delete(name);',
+      }),
     },
     anomaly: '6 of 8 partitions',
   },
@@ -238,7 +223,7 @@ export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter 
     ruleOff: {
       rule: 'checkpoints in GFS: the driver only computes along the lineage from the latest one (lecture 15)',
       bug: 'There are no checkpoints.',
-      patches: [{ file: 'spark/rdd.ts', find: 'this.isCheckpointed = true;', replace: 'this.isCheckpointed = false;' }],
+      patches: inFile('spark/rdd.ts', { find: 'this.isCheckpointed = true;', replace: 'this.isCheckpointed = false;' }),
     },
     anomaly: 'yes, from the start',
   },

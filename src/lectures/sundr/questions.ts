@@ -1,6 +1,6 @@
 import { known } from '../../base/assert.ts';
 import { threeRegions } from '../../compare/topology.ts';
-import { askedAbout, type RuleOff } from '../question.ts';
+import { askedAbout, inFile, type RuleOff } from '../question.ts';
 import type { Stage } from '../stage.ts';
 import {
   begin,
@@ -16,13 +16,10 @@ import {
 const ONLY_CONTENTS_SIGNED: RuleOff = {
   rule: 'a signature covers the entire log up to that point (lecture 18, strawman details)',
   bug: 'Users sign the contents of files, as in the naive design.',
-  patches: [
-    {
-      file: 'sundr/strawman.ts',
-      find: 'return hashOf([before, user, op, file, text]);',
-      replace: 'return hashOf([user, op, file, text, before.slice(64)]);',
-    },
-  ],
+  patches: inFile('sundr/strawman.ts', {
+    find: 'return hashOf([before, user, op, file, text]);',
+    replace: 'return hashOf([user, op, file, text, before.slice(64)]);',
+  }),
 };
 
 async function bytesOf(stage: Stage, act: () => Promise<unknown>): Promise<number> {
@@ -31,19 +28,21 @@ async function bytesOf(stage: Stage, act: () => Promise<unknown>): Promise<numbe
   return stage.world.network.counters.bytes - before;
 }
 
+async function hideUpdate(stage: Stage): Promise<string> {
+  const people = await begin(stage);
+  await change(people);
+  await takeOver(stage, 'hidden-update');
+  const found = await people.C.reads('login.c', 'net.c');
+  return found.includes('refuses') ? `yes, ${found}` : `no: C gets ${found}`;
+}
+
 export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: threeRegions }, [
   {
     id: 'hidden-change',
     question:
       'The file system is a log of signed operations. A adds passwords to login.c, then B adds remote login to net.c. The server shows C only B’s change. Does C notice?',
     system: strawman,
-    async play(stage) {
-      const people = await begin(stage);
-      await change(people);
-      await takeOver(stage, 'hidden-update');
-      const found = await people.C.reads('login.c', 'net.c');
-      return found.includes('refuses') ? `yes, ${found}` : `no: C gets ${found}`;
-    },
+    play: hideUpdate,
     answer: 'yes, C refuses: what the server shows is not what B has signed',
     ruleOff: ONLY_CONTENTS_SIGNED,
     anomaly: 'no: C gets no passwords and remote login',
@@ -82,13 +81,10 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
     ruleOff: {
       rule: 'a fake log entry needs the private key of an authorized user (lecture 18)',
       bug: 'Clients do not check signatures.',
-      patches: [
-        {
-          file: 'sundr/validate.ts',
-          find: '!isSignedBy(digest, signature, key)',
-          replace: 'isSignedBy(digest, signature, key) === null',
-        },
-      ],
+      patches: inFile('sundr/validate.ts', {
+        find: '!isSignedBy(digest, signature, key)',
+        replace: 'isSignedBy(digest, signature, key) === null',
+      }),
     },
     anomaly: 'yes: C reads a login.c with a back door',
     decidedBy: ['refused', '→ login.c = a back door'],
@@ -113,13 +109,10 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
     ruleOff: {
       rule: 'clients append an entry also for a fetch, and look for their last one (lecture 18, what would happen if C did not log its fetch?)',
       bug: 'A fetch is not logged.',
-      patches: [
-        {
-          file: 'sundr/strawman.ts',
-          find: 'await this.#server.end(added, []);',
-          replace: "await this.#server.end(added.filter(({ op }) => op === 'modify'), []);",
-        },
-      ],
+      patches: inFile('sundr/strawman.ts', {
+        find: 'await this.#server.end(added, []);',
+        replace: "await this.#server.end(added.filter(({ op }) => op === 'modify'), []);",
+      }),
     },
     anomaly: 'C gets no passwords and remote login',
     decidedBy: ['C → server: signed: fetch', '→ net.c = remote login'],
@@ -138,13 +131,10 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
     ruleOff: {
       rule: 'while a client has the state to change it, other clients wait (lecture 18, strawman details)',
       bug: 'The server lets several users act at a time.',
-      patches: [
-        {
-          file: 'sundr/server.ts',
-          find: 'if (this.#holder?.user === turn.user) return;',
-          replace: 'if (this.#holder) return;',
-        },
-      ],
+      patches: inFile('sundr/server.ts', {
+        find: 'if (this.#holder?.user === turn.user) return;',
+        replace: 'if (this.#holder) return;',
+      }),
     },
     anomaly: 'no, A refuses: neither of A1 B2 C1 and A1 B1 C2 follows the other',
     decidedBy: ['C: signed A1 B2 C2', 'C: signed A1 B1 C2'],
@@ -186,13 +176,10 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
     ruleOff: {
       rule: 'a client asks for a block by its hash, and checks that what comes hashes to it (lecture 18)',
       bug: 'Clients do not check the hashes of blocks.',
-      patches: [
-        {
-          file: 'sundr/blocks.ts',
-          find: 'if (hashOf(blocks[i]) !== hash)',
-          replace: 'if (hashOf(blocks[i]) === null)',
-        },
-      ],
+      patches: inFile('sundr/blocks.ts', {
+        find: 'if (hashOf(blocks[i]) !== hash)',
+        replace: 'if (hashOf(blocks[i]) === null)',
+      }),
     },
     anomaly: 'yes: C reads a login.c with no passwords',
     decidedBy: ['refused', '→ login.c = no passwords'],
@@ -226,18 +213,12 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
     id: 'hidden-version',
     question:
       'A adds passwords to login.c, then B adds remote login to net.c. The server shows C the new version structure of B, and the old one of A. Does C notice?',
-    async play(stage) {
-      const people = await begin(stage);
-      await change(people);
-      await takeOver(stage, 'hidden-update');
-      const found = await people.C.reads('login.c', 'net.c');
-      return found.includes('refuses') ? `yes, ${found}` : `no: C gets ${found}`;
-    },
+    play: hideUpdate,
     answer: 'yes, C refuses: neither of A2 B2 C1 and A1 B2 C2 follows the other',
     ruleOff: {
       rule: 'the version vectors of all users and the client’s next one can be totally ordered (lecture 18)',
       bug: 'The client orders the vectors that it gets, and not its own next one.',
-      patches: [{ file: 'sundr/validate.ts', find: '?? next;', replace: '?? vector;\n    void next;' }],
+      patches: inFile('sundr/validate.ts', { find: '?? next;', replace: '?? vector;\n    void next;' }),
     },
     anomaly: 'no: C gets no passwords and remote login',
     decidedBy: ['refused', 'C: signed A1 B2 C2'],
@@ -281,13 +262,10 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
     ruleOff: {
       rule: 'a client must remember its own last version structure (lecture 18, how should U2 validate?)',
       bug: 'The client keeps its last version structure in memory only.',
-      patches: [
-        {
-          file: 'sundr/connection.ts',
-          find: ': JSON.parse(saved);',
-          replace: ': { ...JSON.parse(saved), last: null };',
-        },
-      ],
+      patches: inFile('sundr/connection.ts', {
+        find: ': JSON.parse(saved);',
+        replace: ': { ...JSON.parse(saved), last: null };',
+      }),
     },
     anomaly: 'yes: C reads a login.c with no passwords',
     decidedBy: ['refused', 'C: gone: signed'],
@@ -352,13 +330,10 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
     ruleOff: {
       rule: 'the file system has the key of each file’s owner, and an i-handle counts if the owner has signed it (lecture 18; paper, §3.2)',
       bug: 'An i-handle is accepted no matter who signed it.',
-      patches: [
-        {
-          file: 'sundr/validate.ts',
-          find: 'if (principals.mayActFor(user, principal)) handles.set(principal, handle);',
-          replace: 'void [principals, user];\n      handles.set(principal, handle);',
-        },
-      ],
+      patches: inFile('sundr/validate.ts', {
+        find: 'if (principals.mayActFor(user, principal)) handles.set(principal, handle);',
+        replace: 'void [principals, user];\n      handles.set(principal, handle);',
+      }),
     },
     anomaly: 'yes: B reads C’s text',
   },

@@ -5,13 +5,7 @@ import { ManualTransaction } from '../manual-transaction.ts';
 import type { Stage } from '../stage.ts';
 
 /** The lecture's bank: x is at A and y at B. T1 and its client `one` have the coordinator `tc`, others have their own. */
-export interface Cast {
-  a: SimNode;
-  b: SimNode;
-  tc: SimNode;
-  one: SimNode;
-  two: SimNode;
-}
+type Cast = Record<'a' | 'b' | 'tc' | 'one' | 'two', SimNode>;
 
 /** Opens the accounts x and y with 10 each. */
 export async function openAccounts(stage: Stage): Promise<Cast> {
@@ -23,12 +17,11 @@ export async function openAccounts(stage: Stage): Promise<Cast> {
     stage.system.servers.filter(({ spec }) => spec.name.startsWith(`coordinator ${number}`));
   stage.name({ T1: one, TC: coordinator(0), A: a, B: b, 'T2’s TC': coordinator(1), T2: two });
   stage.begin();
-  return { a, b, tc: await coordinatorOf(stage), one, two };
+  return { a, b, tc: await leaderOf(stage, coordinator(0)), one, two };
 }
 
-/** The server that decides for the clients of the first site. */
-async function coordinatorOf(stage: Stage): Promise<SimNode> {
-  const servers = stage.system.servers.filter(({ spec }) => spec.name.startsWith('coordinator 0'));
+/** The server of a coordinator that decides for its clients. */
+async function leaderOf(stage: Stage, servers: readonly SimNode[]): Promise<SimNode> {
   for (const server of servers) {
     if ((await stage.call<{ isLeader?: boolean }>(server, 'getState'))?.isLeader) return server;
   }

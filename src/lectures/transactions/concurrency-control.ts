@@ -1,7 +1,7 @@
 import { twoPhaseCommit, twoPhaseCommitWith } from '../../compare/systems/two-phase-commit.ts';
 import { datacenter } from '../../compare/topology.ts';
 import { ManualTransaction } from '../manual-transaction.ts';
-import { askedAbout } from '../question.ts';
+import { askedAbout, inFile } from '../question.ts';
 import { audit, BANK, inWords, openAccounts, SETTLED_MS, TRANSFER, untilPrepared } from './cast.ts';
 
 export const CONCURRENCY_CONTROL_QUESTIONS = askedAbout({ system: twoPhaseCommit, topology: datacenter }, [
@@ -80,9 +80,10 @@ export const CONCURRENCY_CONTROL_QUESTIONS = askedAbout({ system: twoPhaseCommit
     ruleOff: {
       rule: 'the system must detect a deadlock, and abort a transaction (lecture 11)',
       bug: 'There is no deadlock detection.',
-      patches: [
-        { file: 'two-phase-commit/deadlock.ts', find: 'return cycle.sort().at(-1);', replace: 'return undefined;' },
-      ],
+      patches: inFile('two-phase-commit/deadlock.ts', {
+        find: 'return cycle.sort().at(-1);',
+        replace: 'return undefined;',
+      }),
     },
     anomaly: 'both wait forever',
     decidedBy: ['T2’s TC → B: ABORT', 'T2’s TC → A: get x'],
@@ -112,13 +113,10 @@ export const CONCURRENCY_CONTROL_QUESTIONS = askedAbout({ system: twoPhaseCommit
     ruleOff: {
       rule: 'a transaction must acquire a record’s lock before using it (lecture 11)',
       bug: 'A get takes no lock.',
-      patches: [
-        {
-          file: 'two-phase-commit/participant.ts',
-          find: 'const isLocked = await this.#locks.acquire(tid, key);',
-          replace: 'const isLocked = value === undefined || (await this.#locks.acquire(tid, key));',
-        },
-      ],
+      patches: inFile('two-phase-commit/participant.ts', {
+        find: 'const isLocked = await this.#locks.acquire(tid, key);',
+        replace: 'const isLocked = value === undefined || (await this.#locks.acquire(tid, key));',
+      }),
     },
     anomaly: 'yes, T2 does not wait: x = 1',
     decidedBy: [/^TC → A: get x/, 'T2’s TC → A: put x = 2'],

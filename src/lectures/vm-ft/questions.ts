@@ -1,7 +1,7 @@
 import { guestOnVmFt, vmFt } from '../../compare/systems/vm-ft.ts';
 import { rack } from '../../compare/topology.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import { askedAbout } from '../question.ts';
+import { askedAbout, inFile } from '../question.ts';
 import { recordsIn } from '../rpc/records-in.ts';
 import type { Stage } from '../stage.ts';
 
@@ -9,14 +9,7 @@ import type { Stage } from '../stage.ts';
 const MIDNIGHT_MS = 1_000;
 
 /** The machines, of which the first one is the primary; and two clients. */
-interface Machines {
-  primary: SimNode;
-  backup: SimNode;
-  one: SimNode;
-  two: SimNode;
-}
-
-function machinesOf(stage: Stage): Machines {
+function machinesOf(stage: Stage): Record<'primary' | 'backup' | 'one' | 'two', SimNode> {
   const { system } = stage;
   const [primary, backup] = system.servers as [SimNode, SimNode];
   const [one, two] = system.clients as [SimNode, SimNode];
@@ -63,14 +56,11 @@ export const VM_FT_QUESTIONS = askedAbout({ system: vmFt, topology: rack }, [
     ruleOff: {
       rule: 'the backup ignores its own timer, and sees the interrupt at the same instruction as the primary (lecture 4)',
       bug: 'The backup handles the interrupts of its own timer.',
-      patches: [
-        {
-          file: 'vm-ft/hypervisor.ts',
-          find: "if (this.role !== 'live') return;\n        hardware.setTimeout(() => {",
-          replace:
-            "hardware.setTimeout(() => {\n          if (this.role === 'backup') void vm.interrupt({ type: 'timer', id });",
-        },
-      ],
+      patches: inFile('vm-ft/hypervisor.ts', {
+        find: "if (this.role !== 'live') return;\n        hardware.setTimeout(() => {",
+        replace:
+          "hardware.setTimeout(() => {\n          if (this.role === 'backup') void vm.interrupt({ type: 'timer', id });",
+      }),
     },
     anomaly: 'Alyssa is told “in time”, and the staff sees “late”',
     decidedBy: ['log: timer', 'backup: after midnight'],
@@ -94,7 +84,7 @@ export const VM_FT_QUESTIONS = askedAbout({ system: vmFt, topology: rack }, [
     ruleOff: {
       rule: 'a backup that goes live takes over the devices, with the interrupts that the guest still waits for (lecture 4)',
       bug: 'The guest’s timers die with the primary.',
-      patches: [{ file: 'vm-ft/hypervisor.ts', find: 'this.#vm.resume();', replace: '' }],
+      patches: inFile('vm-ft/hypervisor.ts', { find: 'this.#vm.resume();', replace: '' }),
     },
     anomaly: 'no: for the guest, midnight never comes',
     decidedBy: ['backup: after midnight', 'Alyssa in time'],
@@ -117,13 +107,10 @@ export const VM_FT_QUESTIONS = askedAbout({ system: vmFt, topology: rack }, [
     ruleOff: {
       rule: 'the log has the results of instructions that are not functions of the state (lecture 4)',
       bug: 'The backup executes such instructions itself.',
-      patches: [
-        {
-          file: 'vm-ft/hypervisor.ts',
-          find: "const at = this.#vm.instructions;\n    if (this.role === 'live') {",
-          replace: 'const at = this.#vm.instructions;\n    if (at > 0) {',
-        },
-      ],
+      patches: inFile('vm-ft/hypervisor.ts', {
+        find: "const at = this.#vm.instructions;\n    if (this.role === 'live') {",
+        replace: 'const at = this.#vm.instructions;\n    if (at > 0) {',
+      }),
     },
     anomaly: 'no: it has another number',
     decidedBy: ['log: packet', 'log: packet'],
@@ -167,7 +154,7 @@ export const VM_FT_QUESTIONS = askedAbout({ system: vmFt, topology: rack }, [
     ruleOff: {
       rule: 'the backup has the guest’s whole memory, so it detects a duplicate: TCP by its numbers, our guest by XIDs (lecture 4, cut-over)',
       bug: 'The guest executes every copy of a request.',
-      patches: [{ file: 'rpc/server.ts', find: 'if (result !== undefined) return { result };', replace: '' }],
+      patches: inFile('rpc/server.ts', { find: 'if (result !== undefined) return { result };', replace: '' }),
     },
     anomaly: '2 records',
     decidedBy: ['C1 → backup: Append', '⇒ list = record, record'],
@@ -186,13 +173,10 @@ export const VM_FT_QUESTIONS = askedAbout({ system: vmFt, topology: rack }, [
     ruleOff: {
       rule: 'if either machine cannot talk to the other one any more, it provides the service alone (lecture 4, logging channel)',
       bug: 'Only the backup watches whether the other machine is alive.',
-      patches: [
-        {
-          file: 'vm-ft/hypervisor.ts',
-          find: 'else if (this.#hasBackup && isSilent',
-          replace: "else if (this.role === 'backup' && isSilent",
-        },
-      ],
+      patches: inFile('vm-ft/hypervisor.ts', {
+        find: 'else if (this.#hasBackup && isSilent',
+        replace: "else if (this.role === 'backup' && isSilent",
+      }),
     },
     anomaly: 'the service hangs',
     decidedBy: ['shared disk → primary: won', /log: packet.*lost/],
@@ -241,7 +225,7 @@ export const VM_FT_QUESTIONS = askedAbout({ system: vmFt, topology: rack }, [
     ruleOff: {
       rule: 'the test-and-set decides once for each pair of machines (lecture 4, shared disk)',
       bug: 'All pairs have the same flag on the shared disk, which the first failure has set.',
-      patches: [{ file: 'vm-ft/hypervisor.ts', find: 'this.#pair = String(hardware.random());', replace: '' }],
+      patches: inFile('vm-ft/hypervisor.ts', { find: 'this.#pair = String(hardware.random());', replace: '' }),
     },
     anomaly: 'no: no machine goes live',
     decidedBy: ['first: won', 'lost ⇒ halted'],
