@@ -2,6 +2,9 @@ import { known } from '../base/assert.ts';
 import type { SimNode } from '../harness/nodes/sim-node.ts';
 import type { World } from '../harness/world.ts';
 
+/** Time in which a replicated group elects its first leader. */
+export const ELECTION_MS = 2_000;
+
 /** Knows which servers lead, by their own statements. */
 export class LeaderWatch {
   readonly #leads = new Map<number, boolean>();

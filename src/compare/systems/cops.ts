@@ -3,20 +3,9 @@ import type { System } from '../system.ts';
 
 const SHARDS = 2;
 
-interface Variant {
-  id: string;
-  title: string;
-  claims: readonly string[];
-  hasTransactions: boolean;
-  isEventual: boolean;
-}
-
-function cops({ id, title, claims, hasTransactions, isEventual }: Variant): System {
+function cops(variant: Pick<System, 'id' | 'title' | 'claims' | 'tradeOff'>, { isEventual = false } = {}): System {
   return {
-    id,
-    title,
-    claims,
-    ...(!isEventual && { tradeOff: () => 'never waits for another site, but reads may be stale' }),
+    ...variant,
     // A server that crashes loses its data. The paper replicates servers within a data centre, which is left out here.
     tolerates: ['partition', 'delivery'],
     steps: ['read', 'write'],
@@ -35,7 +24,10 @@ function cops({ id, title, claims, hasTransactions, isEventual }: Variant): Syst
       );
       return {
         servers,
-        clients: deployment.addClients(clients, (i) => ({ local: centres[i % sites.length], hasTransactions })),
+        clients: deployment.addClients(clients, (i) => ({
+          local: centres[i % sites.length],
+          hasTransactions: !isEventual,
+        })),
         // All servers are alike: the first one has as many clients as any other.
         roles: { server: () => known(servers[0], 'server') },
         warmUpMs: 0,
@@ -48,15 +40,11 @@ export const copsGt = cops({
   id: 'cops',
   title: 'COPS-GT',
   claims: ['causal-plus', 'convergence'],
-  hasTransactions: true,
-  isEventual: false,
+  tradeOff: () => 'never waits for another site, but reads may be stale',
 });
 
 /** The system on which COPS improves: values appear in the order in which they happen to arrive. */
-export const eventual = cops({
-  id: 'eventual',
-  title: 'eventual consistency (COPS without its dependencies)',
-  claims: ['convergence'],
-  hasTransactions: false,
-  isEventual: true,
-});
+export const eventual = cops(
+  { id: 'eventual', title: 'eventual consistency (COPS without its dependencies)', claims: ['convergence'] },
+  { isEventual: true },
+);

@@ -1,11 +1,10 @@
 import { known } from '../../base/assert.ts';
-import { LeaderWatch } from '../leader-watch.ts';
+import { ELECTION_MS, LeaderWatch } from '../leader-watch.ts';
 import type { System } from '../system.ts';
 
 const LOCK_SERVERS = 3;
 /** Number of pairs of Petal's servers. Each holds a part of the virtual disk. */
 const PAIRS = 2;
-const ELECTION_MS = 2_000;
 
 /** Frangipani in one building, even if the topology has other sites: its users are colleagues. */
 export const frangipani: System = {

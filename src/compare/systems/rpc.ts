@@ -1,19 +1,12 @@
-import type { FaultClass, System } from '../system.ts';
+import type { System } from '../system.ts';
 
-interface Variant {
-  id: string;
-  title: string;
-  tolerates: readonly FaultClass[];
-  isBestEffort: boolean;
-  handlerMs?: number;
-}
-
-function oneServer({ id, title, tolerates, isBestEffort, handlerMs = 0 }: Variant): System {
+function oneServer(
+  variant: Pick<System, 'id' | 'title' | 'tolerates'>,
+  { isBestEffort = false, handlerMs = 0 } = {},
+): System {
   return {
-    id,
-    title,
+    ...variant,
     claims: ['linearizability'],
-    tolerates,
     steps: ['read', 'write', 'append'],
     severalSteps: 'never',
     programs: { module: 'rpc' },
@@ -33,22 +26,16 @@ export const atMostOnce = oneServer({
   id: 'at-most-once',
   title: 'one server, at-most-once RPC',
   tolerates: ['crash', 'crashes', 'partition', 'delivery', 'power-cut', 'client-crash'],
-  isBestEffort: false,
 });
 
 /** A server whose handlers take longer than its clients wait. */
-export const slowServer = oneServer({
-  id: 'slow-server',
-  title: 'one slow server, at-most-once RPC',
-  tolerates: [],
-  isBestEffort: false,
-  handlerMs: 1_000,
-});
+export const slowServer = oneServer(
+  { id: 'slow-server', title: 'one slow server, at-most-once RPC', tolerates: [] },
+  { handlerMs: 1_000 },
+);
 
 /** Requests may be executed twice, or long after the client has given up. */
-export const bestEffort = oneServer({
-  id: 'best-effort',
-  title: 'one server, best-effort RPC',
-  tolerates: [],
-  isBestEffort: true,
-});
+export const bestEffort = oneServer(
+  { id: 'best-effort', title: 'one server, best-effort RPC', tolerates: [] },
+  { isBestEffort: true },
+);

@@ -1,7 +1,7 @@
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
 import { synchronizeClocks } from '../../harness/machine/time-masters.ts';
-import { LeaderWatch } from '../leader-watch.ts';
+import { ELECTION_MS, LeaderWatch } from '../leader-watch.ts';
 import type { System } from '../system.ts';
 import type { Topology } from '../topology.ts';
 
@@ -17,7 +17,6 @@ const PROMISE_EVERY_MS = 20;
 const COUNT_MAX = 25;
 /** With a longer commit wait, a run would end before its writes do. */
 const PROMISE_AHEAD_MS_MAX = 1_000;
-const ELECTION_MS = 2_000;
 
 /** Spanner whose clocks are wrong by no more than `uncertaintyMs`, and whose leaders promise every `promiseEveryMs`. */
 export function spannerWith({

@@ -1,11 +1,10 @@
 import { known } from '../../base/assert.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import { ELECTION_MS } from '../leader-watch.ts';
 import type { System } from '../system.ts';
 
 /** Number of participants, each with a shard of the records. */
 const PARTICIPANTS = 3;
-/** Time in which replicated coordinators elect their leaders, ms. */
-const ELECTION_MS = 2_000;
 
 interface Settings {
   /** Number of servers of every coordinator: 1 with a log on its disk, or 3 with a log in Paxos. */

@@ -1,11 +1,10 @@
 import { known } from '../../base/assert.ts';
-import { LeaderWatch } from '../leader-watch.ts';
+import { ELECTION_MS, LeaderWatch } from '../leader-watch.ts';
 import type { System } from '../system.ts';
 
 const SERVERS = 3;
 /** Longer than any fault of the plans: a client that is cut off keeps its session. */
 const SESSION_TIMEOUT_MS = 10_000;
-const ELECTION_MS = 2_000;
 
 export const zooKeeper: System = {
   id: 'zookeeper',
