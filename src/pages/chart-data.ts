@@ -1,8 +1,4 @@
-/** The data for the script of a page with charts. */
-export interface ChartPageData {
-  charts: readonly Chart[];
-}
-
+/** The script of a page with charts gets a list of these. */
 export interface Chart {
   /** Id of the canvas on which the chart is drawn. */
   id: string;
@@ -29,12 +25,7 @@ export interface ChartSeries {
    * For bars: the values at the labels, null where there is none. For lines: the points in the order in which they are
    * connected.
    */
-  values: readonly (number | null)[] | readonly ChartPoint[];
+  values: readonly (number | null)[] | readonly { x: number; y: number }[];
   /** Each value with its unit, as the terminal has it. */
   texts: readonly string[];
-}
-
-export interface ChartPoint {
-  x: number;
-  y: number;
 }

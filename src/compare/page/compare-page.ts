@@ -1,4 +1,4 @@
-import type { Chart, ChartPageData } from '../../pages/chart-data.ts';
+import type { Chart } from '../../pages/chart-data.ts';
 import { html, type Markup } from '../../pages/markup.ts';
 import { renderPage } from '../../pages/render-page.ts';
 
@@ -17,11 +17,10 @@ export interface ComparePageParts {
 
 /** Renders a comparison as one HTML file that loads nothing and works from `file://`. */
 export function comparePage({ title, conditions, table, figures }: ComparePageParts): string {
-  const data: ChartPageData = { charts: figures.flatMap((each) => ('chart' in each ? each.chart : [])) };
   return renderPage({
     title,
     name: 'chart-page',
-    data,
+    data: figures.flatMap((each) => ('chart' in each ? each.chart : [])),
     body: html`<h1>${title}</h1>
 <dl class="facts">${conditions.map(([name, value]) => html`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>
 ${figures.slice(0, 1).map(drawFigure)}

@@ -28,13 +28,11 @@ export function comparisonFigures(results: readonly ComparedSystem[]): Figure[] 
     const shown = results.filter((result) => Object.values(series).some((value) => (value(result) ?? null) !== null));
     if (shown.length < 2) return undefined;
     return {
-      ...{
-        id,
-        kind: 'bars',
-        labels: namesOf(shown).map((name) => wrapText('', name, LABEL_CHARS).split('\n')),
-        x,
-        y: { title: '', scale: 'labels' },
-      },
+      id,
+      kind: 'bars',
+      labels: namesOf(shown).map((name) => wrapText('', name, LABEL_CHARS).split('\n')),
+      x,
+      y: { title: '', scale: 'labels' },
       series: Object.entries(series).map(([name, value], colour) => {
         const values = shown.map((result) => value(result) ?? null);
         return { name, colour, values, texts: values.map((each) => (each === null ? '' : text(each))) };

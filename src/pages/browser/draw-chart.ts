@@ -82,10 +82,7 @@ function datasetOf({ name, colour: place, values }: ChartSeries, kind: Chart['ki
   const dataset = { label: name, data: [...values], borderColor: stroke, backgroundColor: stroke };
   if (kind === 'bars') return { ...dataset, borderRadius: 2, maxBarThickness: 64 } as ChartDataset;
   const pointStyle = POINTS[place % POINTS.length];
-  return {
-    ...dataset,
-    ...{ pointStyle, pointRadius: 4, borderWidth: 2, spanGaps: true },
-  } as ChartDataset;
+  return { ...dataset, pointStyle, pointRadius: 4, borderWidth: 2, spanGaps: true } as ChartDataset;
 }
 
 function valuesOf(series: readonly ChartSeries[], axis: 'x' | 'y'): number[] {
@@ -97,7 +94,8 @@ function valuesOf(series: readonly ChartSeries[], axis: 'x' | 'y'): number[] {
 function scaleOf({ title, scale }: ChartAxis, values: readonly number[]) {
   const grid = { color: colour('--line') };
   const ticks = { color: colour('--faint'), maxRotation: 0, autoSkipPadding: 12 };
-  const common = { title: { display: title !== '', text: title, color: colour('--faint') }, grid, ticks };
+  const isTime = title === 'ms';
+  const common = { title: { display: title !== '' && !isTime, text: title, color: colour('--faint') }, grid, ticks };
   if (scale === 'labels')
     return {
       ...common,
@@ -114,35 +112,18 @@ function scaleOf({ title, scale }: ChartAxis, values: readonly number[]) {
   // The shortest bar keeps some length.
   const min = 10 ** Math.floor(Math.log10(Math.min(...values.filter(Boolean)) / 1.5));
   const max = 10 ** Math.ceil(Math.log10(Math.max(...values)));
-  const callback = title === 'ms' ? duration : shortNumber;
-  const named = { ...common.title, display: title !== 'ms' };
-  return {
-    ...common,
-    title: named,
-    type: 'logarithmic',
-    min,
-    max,
-    afterBuildTicks,
-    ticks: { ...ticks, callback },
-  };
+  const callback = isTime ? duration : shortNumber;
+  return { ...common, type: 'logarithmic', min, max, afterBuildTicks, ticks: { ...ticks, callback } };
 }
 
 function duration(value: number | string): string {
   const ms = Number(value);
-  if (ms < 1) return `${rounded(ms * 1_000)} µs`;
-  return ms < 1_000 ? `${rounded(ms)} ms` : `${(ms / 1_000).toLocaleString('en-US')} s`;
+  if (ms < 1) return `${shortNumber(ms * 1_000)} µs`;
+  return ms < 1_000 ? `${shortNumber(ms)} ms` : `${(ms / 1_000).toLocaleString('en-US')} s`;
 }
 
 function shortNumber(value: number | string): string {
-  const number = Number(value);
-  const size = Math.abs(number);
-  if (size >= 1e6) return `${rounded(number / 1e6)} M`;
-  if (size >= 1e4) return `${rounded(number / 1e3)} k`;
-  return rounded(number);
-}
-
-function rounded(number: number): string {
-  return String(Number(number.toPrecision(4)));
+  return Number(value).toLocaleString('en-US', { notation: 'compact', maximumSignificantDigits: 4 });
 }
 
 /** Writes its value beside each bar, because nobody can point at a projected chart. */
