@@ -59,6 +59,15 @@ describe.skipIf(!hasChromium('a lecture'))('a lecture with the keyboard alone', 
     await expectHeading(questions[4]!.question);
   });
 
+  test('a server that crashes as a partition heals is not drawn as repaired', async () => {
+    const page = await browser.newPage();
+    await page.setContent(await eventsPage({ name: '7/figure-8', numbers: {} }, false));
+    await page.getByRole('button', { name: 'Leaders' }).click();
+    const signs = page.locator('.row', { hasText: 'crash S1 · heal the partition' }).locator('.fault-mark text');
+    await expect.poll(() => signs.allTextContents(), PATIENT).toEqual(['✕', '✓', '✓', '✓', '✓']);
+    await page.close();
+  });
+
   test.each(['12/two-creates', '16/stale-set', '17/photo-and-list'])(
     'on a projector, nothing on the run page of %s overlaps',
     async (name) => {

@@ -13,7 +13,9 @@ export function FaultMarks({ faults, geometry }: { faults: readonly RecordedFaul
   const signs = new Map<number, string>();
   for (const fault of faults) {
     for (const [side, group] of fault.groups.entries()) {
-      for (const node of group) signs.set(node, signOf(fault, side));
+      // A repair of the network does not bring back a server that has just crashed.
+      for (const node of group)
+        if (signs.get(node) !== '✕' || fault.kind === 'restart') signs.set(node, signOf(fault, side));
     }
   }
   return (
