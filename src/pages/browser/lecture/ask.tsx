@@ -61,7 +61,7 @@ export function Ask({ lecture: { number, title, questions }, place, guess, note,
         ))}
       </fieldset>
       <footer>
-        <button type="button" class="play" onClick={onPlay}>
+        <button type="button" class="primary" onClick={onPlay}>
           Play it <kbd>enter</kbd>
         </button>
         <span role="status">{note}</span>

@@ -23,19 +23,9 @@ export function Answer({ page, code, step }: CodeProps) {
     </Quoted>
   );
   const quoted = decision?.shown.map((ran) => quote(ran.statement, [ran]));
-  const toListing = (
-    <button
-      type="button"
-      class="down"
-      onClick={() => document.querySelector('.code .marked')?.scrollIntoView({ block: 'center' })}
-    >
-      all lines ↓
-    </button>
-  );
   if (asked === undefined) {
     return decision === undefined ? null : (
       <section class="answer" aria-label="The statement that decided">
-        {toListing}
         {page.decisionIn(step)?.isGuess && <p class="faint">{certaintyWords('code', { certainty: 'guess' })}</p>}
         {quoted}
       </section>
@@ -51,7 +41,6 @@ export function Answer({ page, code, step }: CodeProps) {
           Follow it on all servers
         </button>
       </p>
-      {statement === undefined ? null : toListing}
       {statement === undefined ? null : decision?.wrote === undefined ? quote(statement, []) : quoted}
     </section>
   );

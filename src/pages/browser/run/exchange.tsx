@@ -81,7 +81,7 @@ function Sent({ run, sent }: { run: RecordedRun; sent: readonly RecordedMessage[
         </div>
       ))}
       {sent.length === 1 ? null : (
-        <button type="button" class="quiet" onClick={() => setWhole(!isWhole)}>
+        <button type="button" class="all" onClick={() => setWhole(!isWhole)}>
           {isWhole ? 'Only the first' : `Each of the ${sent.length}`}
         </button>
       )}

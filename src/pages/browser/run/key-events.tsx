@@ -1,11 +1,8 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { summarise } from '../../../failures/explain/summarise.ts';
 import type { KeyEvent } from '../../../failures/obligations/key-event.ts';
-import type { CodeOfRun } from '../../../failures/own-code/code-of-run.ts';
-import { describeStep, field, nameOf } from '../../../failures/record/describe-step.ts';
+import { field, nameOf } from '../../../failures/record/describe-step.ts';
 import { type LogEntry, stateAt } from '../../../failures/record/saved-state.ts';
-import { isOfRaft } from '../../../failures/source/is-of-raft.ts';
-import { showPath, showValue } from '../../../harness/nodes/variables/value.ts';
 import { NO_PLACE } from '../../../report/place-text.ts';
 import { certaintyWords } from '../../../testkit/lab-test/certainty.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
@@ -20,6 +17,7 @@ import { useWidth } from './use-width.ts';
 /** Length above which a headline has smaller letters. */
 const LONG_CHARS = 100;
 
+const CHANGES_MAX = 2;
 const ENTRIES_SHOWN = 4;
 
 /** The head of the page: the sentence that says what went wrong, and the steps that prove it. */
@@ -35,7 +33,8 @@ export function KeyEvents({ page }: { page: PageState }) {
       <h1 class={failure.message.length > LONG_CHARS ? 'long' : ''}>
         <Clamped text={capital(failure.message)} />
       </h1>
-      <Lead page={page} />
+      {/* The only property of a handout's test is that it passes, which would read as a claim here. */}
+      {page.data.record.original ? null : <p class="lead">{capital(failure.statement ?? '')}.</p>}
       <dl class="verdict">
         {Object.entries({
           Expected: failure.expected,
@@ -90,11 +89,6 @@ function Passed({ page: { data, run } }: { page: PageState }) {
   );
 }
 
-function Lead({ page: { data } }: { page: PageState }) {
-  // The only property of a handout's test is that it passes, which would read as a claim here.
-  return data.record.original ? null : <p class="lead">{capital(data.failure?.statement ?? '')}.</p>;
-}
-
 function Card({ page, keyEvent, position }: { page: PageState; keyEvent: KeyEvent; position: number }) {
   const { run, explanation, selected } = page;
   const { event, role, text, isUnlinked } = keyEvent;
@@ -112,50 +106,19 @@ function Card({ page, keyEvent, position }: { page: PageState; keyEvent: KeyEven
           {tag === '' ? null : <em>{tag}</em>}
         </span>
         <strong>{capital(text)}</strong>
-        {explanation.followed?.trail.isJob === false && page.code ? (
-          <ServiceFigure code={page.code} step={step} />
-        ) : (
-          <Figure page={page} step={step} named={keyEvent.index} />
-        )}
+        {/* If the trail is that of a service, Raft has kept its rules, and its state would only distract. */}
+        {explanation.followed?.trail.isJob === false ? null : <Figure page={page} step={step} named={keyEvent.index} />}
       </button>
     </li>
   );
 }
 
-const CHANGES_MAX = 2;
-
-/** Raft has kept its rules, so a card shows what the step has changed in the service. Tables say more than counters. */
-function ServiceFigure({ code, step }: { code: CodeOfRun; step: RecordedStep }) {
-  const own = (step.told === 'boot' ? [] : code.variables.differencesIn(step))
-    .filter(({ path, site, after }) => path[0] !== '.rf' && !isOfRaft(code.statementAt(site)) && after !== undefined)
-    .sort((a, b) => b.path.length - a.path.length);
-  return (
-    <span class="figure">
-      {own.slice(0, CHANGES_MAX).map(({ path, before = 'none', after = '' }) => (
-        <span key={showPath(path)} class="change one-line">
-          {showValue(showPath(path.slice(-2)), 16)} <del>{endOf(before)}</del> → <ins>{endOf(after)}</ins>
-        </span>
-      ))}
-    </span>
-  );
-}
-
-/** A card is narrow, and appends change the end of a string. */
-function endOf(text: string): string {
-  return showValue(text.replace(/^".{3,}(.{7}")( \(length \d+\))?$/s, '"…$1'), 16);
-}
-
 /** The server's state around the step: what changed, and the ends of the logs that the step compares. */
 function Figure({ page: { run }, step, named }: { page: PageState; step: RecordedStep; named: number | undefined }) {
   if (run.isClient(step.node)) return null;
-  const fields = fieldsAround(run, step);
-  const changes = fields.filter(({ before, after }) => before !== after);
+  const changes = fieldsAround(run, step).filter(({ before, after }) => before !== after);
   const shown = changes.filter(({ name }) => name !== 'role' && name !== 'applied up to').slice(0, CHANGES_MAX);
   const message = run.messageOf(step);
-  const isRefusedVote = describeStep(run, step).isRefusal && message !== undefined && nameOf(message) === 'RequestVote';
-  const vote = isRefusedVote
-    ? fields.find(({ name, before, after }) => /^votedFor$/i.test(name) && before === after)
-    : undefined;
   const isAboutLogs = message !== undefined && /^(RequestVote|AppendEntries)$/.test(nameOf(message));
   const servers = isAboutLogs ? [...new Set([message.from, message.to])] : [step.node];
   const asked = isAboutLogs ? field(run.value(message.args), 'prevLogIndex') : undefined;
@@ -170,11 +133,6 @@ function Figure({ page: { run }, step, named }: { page: PageState; step: Recorde
           {name} <del>{before}</del> → <ins>{after}</ins>
         </span>
       ))}
-      {vote === undefined ? null : (
-        <span class="change one-line">
-          {vote.name} <b>{vote.after}</b>, as before
-        </span>
-      )}
       {logs.some(({ log }) => log.length > 0) && (isAboutLogs || index !== undefined)
         ? logs.map(({ server, log }) => <LogStrip key={server} name={run.name(server)} log={log} index={index} />)
         : null}

@@ -21,8 +21,7 @@ interface Props<Shown extends Row> {
   geometry: Geometry;
 }
 
-export function RowView(props: Props<Row>) {
-  const { row, ...rest } = props;
+export function RowView({ row, ...rest }: Props<Row>) {
   if (row.kind === 'fold') return <Fold row={row} {...rest} />;
   if (row.kind === 'fault') return <Faults row={row} {...rest} />;
   return <Step row={row} {...rest} />;
@@ -43,9 +42,7 @@ function Fold({ page, row, top, height, geometry }: Props<FoldRow>) {
       style={placed({ top, height })}
       aria-label={`Show ${text}`}
       title={row.isRoutine ? `Show ${text}` : ''}
-      onClick={() => {
-        page.opened.value = new Set([...page.opened.value, row.id]);
-      }}
+      onClick={() => (page.opened.value = new Set([...page.opened.value, row.id]))}
     >
       <span class="at">{gapMs >= 20 ? `+${formatSpan(gapMs)}` : ''}</span>
       <svg
@@ -85,7 +82,7 @@ function Faults({ page, row, top, height, geometry }: Props<FaultRow>) {
         <Lifelines page={page} moment={row.moment} height={height} geometry={geometry} />
         <FaultMarks faults={row.faults} geometry={geometry} />
       </svg>
-      <span class="text alone">
+      <span class="text">
         <span class="what one-line">{faultWords(page.run, row.faults)}</span>
       </span>
     </button>
@@ -122,7 +119,7 @@ function Step({ page, row, top, height, geometry }: Props<StepRow>) {
           <Values page={page} step={step} valueAt={trail.valueAt} geometry={geometry} />
         )}
       </svg>
-      <span class="text alone">
+      <span class="text">
         <span class="what one-line">
           <b>{name}</b> {noted ? <samp>{noted}</samp> : null}{' '}
           {keyEvent === undefined ? text : withoutName(keyEvent, name)}

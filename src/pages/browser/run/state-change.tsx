@@ -23,25 +23,23 @@ export function StateChange({ run, step }: { run: RecordedRun; step: RecordedSte
   const [before, after] = [stateAt(run, step.node, step.event - 1), stateAt(run, step.node, step.event)];
   const isSame = changed.length === 0 && JSON.stringify(before.log) === JSON.stringify(after.log);
   return (
-    <section class="state">
+    <section>
       <h2>
         {run.hasRoles ? 'State' : 'Saved state'} of {run.name(step.node)}{' '}
         <span>{isSame ? 'unchanged' : 'before → after'}</span>
       </h2>
-      <dl>
+      <ul class="changes">
         {changed.map((change) => (
-          <div key={change.name}>
-            <dt>{change.name}</dt>
-            <dd>
-              <del>{cutMiddle(change.before, VALUE_CHARS)}</del> → <ins>{cutMiddle(change.after, VALUE_CHARS)}</ins>
-            </dd>
-          </div>
+          <li key={change.name}>
+            <span>{change.name}</span>
+            <del>{cutMiddle(change.before, VALUE_CHARS)}</del> → <ins>{cutMiddle(change.after, VALUE_CHARS)}</ins>
+          </li>
         ))}
-      </dl>
-      <p class="same">
+      </ul>
+      <p class="fields">
         {same.map(({ name, after: value }) => (
           <span key={name} title={value}>
-            {name} <b>{cutMiddle(value, VALUE_CHARS)}</b>
+            <span class="name">{name}</span> {cutMiddle(value, VALUE_CHARS)}
           </span>
         ))}
       </p>

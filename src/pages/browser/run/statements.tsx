@@ -137,7 +137,7 @@ export function Outcomes({ ran }: { ran: readonly Ran[] }) {
   return (['yes', 'no'] as const).map((word) => {
     const times = ran.filter(({ outcome }) => outcome === OUTCOME[word]).length;
     return times === 0 ? null : (
-      <b key={word} class={`outcome ${word}`}>
+      <b key={word} class={`mark ${word === 'yes' ? 'passed' : 'partly'}`}>
         {word}
         {times > 1 ? ` ×${times}` : ''}
       </b>

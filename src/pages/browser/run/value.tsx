@@ -1,14 +1,12 @@
-import { field } from '../../../failures/record/describe-step.ts';
 import type { Json } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
-import { termClass } from './format.ts';
 
 /** Longer texts, and lists with more items, are folded. Nothing is cut off. */
 const TEXT_MAX = 220;
 const ITEMS_MAX = 4;
 
-/** JSON for people: a line for each field, and lists one item below the other. */
+/** JSON for people: a line for each field, numbers in a row, and other lists one item below the other. */
 export function Value({ value }: { value: Json }) {
-  if (!isObject(value) || isConfiguration(value)) {
+  if (!isObject(value)) {
     return (
       <div class="value">
         <Part value={value} />
@@ -30,9 +28,9 @@ export function Value({ value }: { value: Json }) {
 }
 
 function Part({ value }: { value: Json }) {
-  if (isConfiguration(value)) return <Configuration config={value} />;
   if (Array.isArray(value)) {
     if (value.length === 0) return <span class="faint">empty</span>;
+    if (value.every((item) => typeof item === 'number')) return <Part value={value.join(', ')} />;
     const items = (value as readonly Json[]).map((item, place) => (
       <li key={place}>
         <Part value={item} />
@@ -72,27 +70,4 @@ function Part({ value }: { value: Json }) {
 
 function isObject(value: Json): value is { readonly [name: string]: Json } {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
-
-/** A configuration of the shards: the group of each shard. */
-function isConfiguration(value: Json): boolean {
-  return Array.isArray(field(value, 'shards')) && typeof field(value, 'groups') === 'object';
-}
-
-/** A cell for each shard, with its group. Shards of one group have one colour. */
-function Configuration({ config }: { config: Json }) {
-  const shards = field(config, 'shards') as readonly Json[];
-  const groups = [...new Set(shards)].filter((gid) => gid !== 0).sort();
-  return (
-    <span class="configuration">
-      <span class="faint">configuration</span> {JSON.stringify(field(config, 'num') ?? null)}
-      <span class="shards">
-        {shards.map((gid, shard) => (
-          <span key={shard} class={`cell ${termClass(groups.indexOf(gid) + 1)}`} title={`shard ${shard}: group ${gid}`}>
-            {gid === 0 ? '–' : JSON.stringify(gid)}
-          </span>
-        ))}
-      </span>
-    </span>
-  );
 }

@@ -14,7 +14,7 @@ export function FirstCause({ page, cause }: { page: StudentPage; cause: CauseVie
       </p>
       <h2>{capital(cause.sentence)}</h2>
       <Details cause={cause} />
-      <button type="button" onClick={() => page.open(cause.plannedRun)}>
+      <button type="button" class="primary" onClick={() => page.open(cause.plannedRun)}>
         See where it goes wrong <kbd>n</kbd>
       </button>
     </section>

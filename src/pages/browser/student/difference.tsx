@@ -5,19 +5,11 @@ import { counted, formatMoment } from '../run/format.ts';
 import type { PageState } from '../run/page-state.ts';
 
 /** The sentence that names the first event in which two runs differ. */
-export function Difference({
-  divergence,
-  tabs,
-  isCompared,
-}: {
-  divergence: Divergence | null;
-  tabs: readonly [Tab, Tab];
-  isCompared: boolean;
-}) {
+export function Difference({ divergence, tabs }: { divergence: Divergence | null; tabs: readonly [Tab, Tab] }) {
   const isChange = tabs.every(({ request }) => request.variation === undefined && request.code !== 'reference');
   return (
-    <section class={`divergence ${isCompared ? '' : 'brief'}`} aria-label="The first difference">
-      <p class="until">{sentenceOf(divergence, isChange)}</p>
+    <section class="divergence" aria-label="The first difference">
+      <p class="faint">{sentenceOf(divergence, isChange)}</p>
       {divergence?.sides.map(({ text }, side) => (
         <p key={side}>
           <b>{tabs[side]?.label}:</b> {text}

@@ -20,7 +20,7 @@ function NoFailure({ page }: { page: StudentPage }) {
   const [title, text] = wordsFor(page);
   const { total, building, notBegun, causes } = page.state.status;
   return (
-    <main class="home quiet">
+    <main class="home message">
       <h2>{title}</h2>
       <p>{text}</p>
       {total === 0 &&

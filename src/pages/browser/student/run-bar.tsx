@@ -22,13 +22,7 @@ export function RunBar({ page, title, replay, children }: BarProps) {
   const hasHolds = page.test(test)?.seeds.find((each) => each.seed === seed)?.hasHolds;
   return (
     <div class="bar">
-      <button
-        type="button"
-        class="back"
-        aria-label="Close the run"
-        title="Close the run (esc)"
-        onClick={() => page.open(undefined)}
-      >
+      <button type="button" aria-label="Close the run" title="Close the run (esc)" onClick={() => page.open(undefined)}>
         ←
       </button>
       <h2 class="one-line">{test}</h2>
@@ -88,10 +82,7 @@ export function Tabs({ page, views }: { page: StudentPage; views: Readonly<Recor
           const { state = 'open' } = views[keyOf(tab.request)] ?? {};
           const isShown = isSame(tab.request, page.shown.request);
           return (
-            <span
-              key={keyOf(tab.request)}
-              class={`tab ${isShown ? 'shown' : isSame(tab.request, page.beside?.request) ? 'beside' : ''}`}
-            >
+            <span key={keyOf(tab.request)} class="group">
               <button
                 type="button"
                 aria-current={isShown}
@@ -104,7 +95,6 @@ export function Tabs({ page, views }: { page: StudentPage; views: Readonly<Recor
               {isShown ? null : (
                 <button
                   type="button"
-                  class="swap"
                   title="Put it beside the run in view"
                   aria-label={`Compare with ${tab.label}`}
                   onClick={() => page.compare(tab)}

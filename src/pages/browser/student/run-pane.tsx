@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import type { RunName, RunRequest, RunView, Tab, TestView } from '../../student-data.ts';
+import type { RunName, RunRequest, RunView, Status, Tab, TestView } from '../../student-data.ts';
 import { RunFrame } from '../live/run-frame.tsx';
 import type { Asked } from '../live/server.ts';
 import { asSentences, capital } from '../run/format.ts';
@@ -9,7 +9,7 @@ import { Difference, moveTogether } from './difference.tsx';
 import { pageKeys } from './keys.ts';
 import { isSame, keyOf, type StudentPage } from './page.ts';
 import { RunBar, Tabs } from './run-bar.tsx';
-import { isBusy, Linked, Problems } from './status.tsx';
+import { Linked, Problems } from './status.tsx';
 import { WhatIf } from './what-if.tsx';
 
 /** The run in view, and the one with which it is compared. Each save asks for both again. */
@@ -66,10 +66,8 @@ export function RunPane({
       ) : null}
       <WhatIf key={keyOf(plannedRun)} page={page} views={{ ...views }} build={build} />
       <div aria-live="polite">
-        {other && divergence !== undefined ? (
-          <Difference divergence={divergence} tabs={[other, shown]} isCompared={beside !== undefined} />
-        ) : null}
-        {shown.shrunk && <p class="divergence brief">{shown.shrunk.text}</p>}
+        {other && divergence !== undefined ? <Difference divergence={divergence} tabs={[other, shown]} /> : null}
+        {shown.shrunk && <p class="divergence">{shown.shrunk.text}</p>}
         {[caveat, page.isRefused.value && page.obstacle].map(
           (text) =>
             text && (
@@ -87,6 +85,10 @@ export function RunPane({
       {failure !== undefined && beside === undefined ? <Advice {...failure} /> : null}
     </main>
   );
+}
+
+function isBusy({ building, done, total, isPaused, seeksCauses }: Status): boolean {
+  return building !== undefined || ((done < total || seeksCauses) && !isPaused);
 }
 
 /** The hint, and the lines at which the code has crashed or is stuck. */

@@ -45,7 +45,6 @@ export function Sidebar({ page }: { page: StudentPage }) {
           </button>
           <button
             type="button"
-            class="icon"
             aria-pressed={status.isPaused}
             title="Pause"
             aria-label="Pause"
@@ -74,23 +73,19 @@ export function Sidebar({ page }: { page: StudentPage }) {
 }
 
 function Score({ page }: { page: StudentPage }) {
-  const {
-    folder,
-    score,
-    status: { done, total },
-  } = page.state;
+  const { folder, score, status } = page.state;
   return (
     <div class="top">
       <div class="who">
-        <h1>{folder.name}</h1>
-        <p>
+        <h1 class="one-line">{folder.name}</h1>
+        <p class="one-line">
           {folder.course} · {folder.language}
         </p>
       </div>
       <p class="score" title="Points of the enabled parts">
         <b>{score.earned}</b> / {score.points} <span class="hidden">points</span>
       </p>
-      {done < total && <progress aria-label="Runs" max={total} value={done} />}
+      {status.done < status.total && <progress aria-label="Runs" max={status.total} value={status.done} />}
     </div>
   );
 }

@@ -7,9 +7,8 @@ export function StatusLine({ page }: { page: StudentPage }) {
   const { status } = page.state;
   const { change, done, total, searched } = status;
   return (
-    <div class={`doing ${isBusy(status) ? 'busy' : ''}`}>
+    <div class="doing">
       <p>
-        <i />
         {/* A screen reader tells every change of a status, so the count stands outside. */}
         <span role="status">{describeWork(status)}</span>
         {done < total ? ` · ${done} of ${total} runs` : ''}
@@ -22,10 +21,6 @@ export function StatusLine({ page }: { page: StudentPage }) {
       )}
     </div>
   );
-}
-
-export function isBusy({ building, done, total, isPaused, seeksCauses }: Status): boolean {
-  return building !== undefined || ((done < total || seeksCauses) && !isPaused);
 }
 
 function describeWork({ building, done, total, problems: [problem], isPaused, seeksCauses }: Status): string {

@@ -79,7 +79,7 @@ export function WhatIf({ page, views, build }: Props) {
           </button>
         </span>
       </div>
-      {smallest.error === undefined ? null : <p class="none">{smallest.error}</p>}
+      {smallest.error === undefined ? null : <p class="faint">{smallest.error}</p>}
       <Faults faults={faults} omitted={omitted} onToggle={toggleFault} />
     </section>
   );
@@ -116,7 +116,7 @@ interface FaultsProps {
 }
 
 function Faults({ faults, omitted, onToggle }: FaultsProps) {
-  if (faults.length === 0) return <p class="none">This run has no faults to leave out.</p>;
+  if (faults.length === 0) return <p class="faint">This run has no faults to leave out.</p>;
   return (
     <fieldset class="faults">
       <legend>Leave out</legend>
