@@ -1,3 +1,4 @@
+import { type TestReport } from '../../report/document.ts';
 import * as z from 'zod';
 import { ruleSchema } from '../../config/schema.ts';
 import { reportSchema } from '../../report/schema.ts';
@@ -147,3 +148,8 @@ export type LateDecision = NonNullable<SubmissionGrade['late']>;
 export type AppliedAdjustment = z.infer<typeof adjustment>;
 
 export type ClassSummary = ClassDocument['summary'];
+
+/** The runs of all tests of a submission. */
+export function runsIn({ report }: Pick<SubmissionGrade, 'report'>): TestReport[] {
+  return report.parts.flatMap(({ tests }) => tests);
+}

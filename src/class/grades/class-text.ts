@@ -1,3 +1,4 @@
+import { withBriefProblem } from './submission-grade.ts';
 import type { ChalkInstance } from 'chalk';
 import { shownLine } from '../../base/shown-text.ts';
 import { portsName } from '../../report/verdicts.ts';
@@ -13,12 +14,9 @@ const REVIEW_ITEM_CHARS = 300;
 /** Longest id and name: one long name must not push all scores off the screen. */
 const NAME_CHARS = 40;
 
-/** The lines in which a compiler shows the code of an error. They cannot be read when they are joined. */
-const QUOTED_CODE = /\n +\d* [│╵].*/g;
-
 /** The result of a class as people read it: one line per submission, then a summary of the class. */
 export function classText(document: ClassDocument, paint: ChalkInstance): string {
-  const { submissions } = document;
+  const submissions = document.submissions.map(withBriefProblem);
   const width = Math.max(...submissions.map((grade) => nameOf(grade).length), 0);
   const verdicts = submissions[0]?.report.summary.verdicts;
   return [
@@ -27,7 +25,7 @@ export function classText(document: ClassDocument, paint: ChalkInstance): string
       ? [paint.dim(`  course: our ${portsName(verdicts.year)}; --handout runs the course’s own`)]
       : []),
     '',
-    ...summaryLines(document, submissions[0]?.points ?? 0, paint),
+    ...summaryLines({ ...document, submissions }, submissions[0]?.points ?? 0, paint),
     '',
   ].join('\n');
 }
@@ -123,9 +121,6 @@ function nameOf({ id, student }: SubmissionGrade): string {
 
 /** The beginning of a text, on one line and fit for a terminal. */
 function cut(text: string, chars: number): string {
-  const line = shownLine(
-    text.replaceAll(QUOTED_CODE, '').replaceAll('\n\n', '; ').replaceAll('\n    ', ': '),
-    2 * chars,
-  );
+  const line = shownLine(text.replaceAll('\n\n', '; '), 2 * chars);
   return line.length <= chars ? line : `${line.slice(0, chars - 1)}…`;
 }

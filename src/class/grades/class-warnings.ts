@@ -9,7 +9,7 @@ import { realClockLine } from '../../verdict/referee.ts';
 import { WHOLE } from '../record/adjustment-targets.ts';
 import type { GradeSpec } from '../record/grade-spec.ts';
 import { openTests } from './adjusted-points.ts';
-import type { ClassDocument, SubmissionGrade } from './class-document.ts';
+import { type ClassDocument, type SubmissionGrade, runsIn } from './class-document.ts';
 
 const TOLD_MAX = 5;
 const ASIDES_MAX = 10;
@@ -25,29 +25,18 @@ export function classWarnings(
   { run, submissions }: Pick<ClassDocument, 'run' | 'submissions'>,
   spec?: GradeSpec,
 ): string[] {
-  const warnings: string[] = [];
   const withCode = submissions.filter(({ digest }) => digest !== '');
   const labs = mixture('labs', withCode, ({ gradedBy = [run.labsVersion] }) => gradedBy);
-  if (labs !== undefined)
-    warnings.push(
-      `these grades come from ${labs}, whose tests differ; \`labs regrade\` regrades everybody with one version`,
-    );
   const go = mixture('Go', withCode, ({ goVersions = [] }) => goVersions);
-  if (go !== undefined)
-    warnings.push(
-      `these grades come from ${go}, which may judge the same code differently; \`labs regrade\` regrades everybody with one release`,
-    );
   const isUnbuilt = withCode.every(({ problem, earned }) => problem !== null && earned === 0);
   const blocked = setUpWarnings(submissions);
-  if (isUnbuilt && blocked.length === 0 && new Set(withCode.map(({ digest }) => digest)).size >= UNBUILT_MIN) {
-    warnings.push(
-      `no submission could be run for ${run.parts.join(', ')} of ${run.course}: check --course and --parts`,
-    );
-  }
+  const hasWrongSettings = isUnbuilt && blocked.length === 0 && new Set(withCode.map(({ digest }) => digest)).size >= UNBUILT_MIN;
   const { parts = [], tests = [] } = submissions[0] ?? {};
   const graded = parts.map((part) => ({ ...part, tests: tests.filter(({ id }) => partOf(id) === part.id) }));
   return [
-    ...warnings,
+    labs && `these grades come from ${labs}, whose tests differ; \`labs regrade\` regrades everybody with one version`,
+    go && `these grades come from ${go}, which may judge the same code differently; \`labs regrade\` regrades everybody with one release`,
+    hasWrongSettings && `no submission could be run for ${run.parts.join(', ')} of ${run.course}: check --course and --parts`,
     ...recountWarnings(spec ?? { ...run, parts: graded }),
     ...blocked,
     ...(spec?.handout === undefined || run.passesSolution ? [] : unpassedWarnings(submissions)),
@@ -56,12 +45,12 @@ export function classWarnings(
     ...submissions
       .filter(({ status, adjustments }) => status === 'missing' && adjustments)
       .map(({ id }) => `${id} has submitted nothing, so only an adjustment for the test “${WHOLE}” gives a score`),
-  ];
+  ].filter((warning) => typeof warning === 'string');
 }
 
 /** A test of the handout may be wrong, or lack a file. */
 function unpassedWarnings(submissions: ClassDocument['submissions']): string[] {
-  const runs = submissions.flatMap(({ report }) => report.parts.flatMap(({ tests }) => tests));
+  const runs = submissions.flatMap(runsIn);
   const ids = [...groupBy(runs, ({ id }) => id)].flatMap(([id, own]) => {
     const verdicts = own.map(({ status }) => VERDICTS[status]);
     return verdicts.includes('failed') && !verdicts.includes('passed') ? id : [];
@@ -106,14 +95,12 @@ function refereeWarnings(
 /** The runs of the tests that keep a submission from its score. */
 function openRuns(grade: SubmissionGrade): TestReport[] {
   const open = new Set(grade.status === 'incomplete' ? openTests(grade).map(({ id }) => id) : []);
-  return grade.report.parts.flatMap(({ tests }) => tests.filter(({ id }) => open.has(id)));
+  return runsIn(grade).filter(({ id }) => open.has(id));
 }
 
 /** The skips, the runs on the real clock and their like, each with its students. */
 function asideWarnings(submissions: ClassDocument['submissions']): string[] {
-  const all = submissions.flatMap(({ id, report }) =>
-    asideLines(report.parts.flatMap(({ tests }) => tests)).map((line) => ({ id, line })),
-  );
+  const all = submissions.flatMap((grade) => asideLines(runsIn(grade)).map((line) => ({ id: grade.id, line })));
   const lines = [...groupBy(all, ({ line }) => line)].map(([line, own]) => `${line} (${listIds(own)})`);
   return lines.length <= ASIDES_MAX ? lines : [...lines.slice(0, ASIDES_MAX), 'grades.csv has more such notes'];
 }

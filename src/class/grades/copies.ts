@@ -4,7 +4,7 @@ import { isAtLimitOfMachine } from '../../verdict/repeats.ts';
 import { type GradeSpec, sha256, testOfSpec } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
 import { portRunOf, type Recorded } from '../record/referee-units.ts';
-import type { SubmissionGrade } from './class-document.ts';
+import { type SubmissionGrade, runsIn } from './class-document.ts';
 import { isUnfinished } from './open-reviews.ts';
 
 /** A submission with its grade. */
@@ -71,10 +71,10 @@ export function withSameRuns(submissions: readonly Graded[], recorded: Recorded)
  * The graded runs, and those of a handout's ports, that a copy repeats. Held-out seeds depend on the files, and a digest on
  * the real clock only on the verdict. A limit of the machine ends a run anywhere, and an exception may mention a local name.
  */
-export function comparedRuns({ report, digest }: SubmissionGrade, recorded: Recorded): Run[] {
+export function comparedRuns(grade: SubmissionGrade, recorded: Recorded): Run[] {
   const ported = Object.keys(recorded.spec.handout?.ports?.tests ?? {});
-  const ofPorts = ported.flatMap((id) => portRunOf(digest, id, recorded) ?? []);
-  const graded = report.parts.flatMap(({ tests }) => tests).filter(({ heldOut }) => heldOut === undefined);
+  const ofPorts = ported.flatMap((id) => portRunOf(grade.digest, id, recorded) ?? []);
+  const graded = runsIn(grade).filter(({ heldOut }) => heldOut === undefined);
   return [...graded, ...ofPorts]
     .filter((run) => run.realClock === undefined && run.digest !== '')
     .filter((run) => run.failure?.kind !== 'crash' && !isAtLimitOfMachine(run));

@@ -5,7 +5,7 @@ import { isDecided, roundPoints, VERDICTS } from '../../verdict/points.ts';
 import type { ClassResults } from '../record/class-results.ts';
 import { type GradeSpec, specDigest } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
-import type { ClassDocument, ClassSummary, RunIdentity, SubmissionGrade } from './class-document.ts';
+import { type ClassDocument, type ClassSummary, type RunIdentity, type SubmissionGrade, runsIn } from './class-document.ts';
 import { editedTestsIn } from './second-looks.ts';
 import { gradeSubmission } from './submission-grade.ts';
 import { findSuspects } from './suspects.ts';
@@ -113,8 +113,8 @@ function histogramOf(scores: readonly number[], points: number): ClassSummary['h
 /** A failure spares the further seeds, so each submission's share of passed runs counts equally. */
 function passRates(submissions: readonly SubmissionGrade[]): ClassSummary['tests'] {
   const titles = new Map(submissions.flatMap(({ tests }) => tests.map(({ id, title }) => [id, title] as const)));
-  const ofSubmissions = submissions.flatMap(({ report }) => {
-    const decided = report.parts.flatMap(({ tests }) => tests).filter(({ status }) => isDecided(VERDICTS[status]));
+  const ofSubmissions = submissions.flatMap((grade) => {
+    const decided = runsIn(grade).filter(({ status }) => isDecided(VERDICTS[status]));
     return groupsOf(decided, ({ id }) => id).map((runs) => ({
       id: runs[0].id,
       runs: runs.length,

@@ -2,7 +2,7 @@ import { listIds } from '../../base/first-names.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import { WHOLE } from '../record/adjustment-targets.ts';
 import { isReviewed, openTests, unadjustedTests } from './adjusted-points.ts';
-import type { ClassDocument, SubmissionGrade } from './class-document.ts';
+import { type ClassDocument, type SubmissionGrade, runsIn } from './class-document.ts';
 
 /** Something that the staff should look at. Only an `incomplete` submission has no score until then. */
 export interface Review {
@@ -46,9 +46,7 @@ function incomplete(grade: SubmissionGrade): Review {
   const open = openTests(grade);
   const [first] = open;
   if (question !== undefined || first === undefined) {
-    const hasNotRun = grade.report.parts.every(({ tests }) =>
-      tests.every(({ status, failure }) => status === 'skipped' || failure?.kind === 'build'),
-    );
+    const hasNotRun = runsIn(grade).every(({ status, failure }) => status === 'skipped' || failure?.kind === 'build');
     const remedy = hasNotRun
       ? `correct the submission and grade it again, or set its score with an adjustment for the test “${WHOLE}”`
       : '';
@@ -63,10 +61,7 @@ function incomplete(grade: SubmissionGrade): Review {
 }
 
 /** True while some run of a submission is still to come. In a run that has ended, only a missing shard leaves such runs. */
-export function isUnfinished({ status, question, report }: SubmissionGrade): boolean {
-  return (
-    status === 'incomplete' &&
-    question === undefined &&
-    report.parts.some(({ tests }) => tests.some((test) => test.status === 'skipped'))
-  );
+export function isUnfinished(grade: SubmissionGrade): boolean {
+  const isOpen = grade.status === 'incomplete' && grade.question === undefined;
+  return isOpen && runsIn(grade).some(({ status }) => status === 'skipped');
 }

@@ -75,11 +75,8 @@ function unmarked(entry: ClassEntry, spec: GradeSpec): TestMarks {
       }),
     ),
   );
-  const summary = summaryOf(
-    parts.flatMap(({ tests }) => tests),
-    parts,
-    undefined,
-  );
+  const runs = parts.flatMap(({ tests }) => tests);
+  const summary = summaryOf(runs, parts, undefined);
   return {
     report: { version: 1, tool: 'labs', submission: entry.id, seed, parts, summary },
     evidenceFor: () => [],

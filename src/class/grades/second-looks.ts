@@ -1,5 +1,5 @@
 import { listNames } from '../../base/first-names.ts';
-import { groupBy } from '../../base/group-by.ts';
+import { groupBy, groupsOf } from '../../base/group-by.ts';
 import { showNumber } from '../../base/show-number.ts';
 import { verdictOn } from '../../verdict/points.ts';
 import type { GradeSpec } from '../record/grade-spec.ts';
@@ -10,12 +10,8 @@ import type { SubmissionGrade } from './class-document.ts';
 export function secondLooks(grade: SubmissionGrade): string[] {
   const ofParts = grade.report.parts.flatMap(({ id, tests: runs }) => {
     const { points = 0, earned = 0 } = grade.parts.find((part) => part.id === id) ?? {};
-    const ofCourse = [
-      ...groupBy(
-        runs.filter(({ suite }) => suite === 'course'),
-        (run) => run.id,
-      ).values(),
-    ];
+    const courseRuns = runs.filter(({ suite }) => suite === 'course');
+    const ofCourse = groupsOf(courseRuns, (run) => run.id);
     const passed = ofCourse.filter((own) => verdictOn(own.map((run) => run.courseStatus ?? run.status)) === 'passed');
     if (2 * earned < points && 2 * passed.length > ofCourse.length) {
       const mark = `${showNumber(earned, 2)} of ${showNumber(points, 2)} points`;

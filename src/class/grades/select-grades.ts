@@ -1,6 +1,6 @@
+import { findStudent } from '../people/find-student.ts';
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
-import { suggest } from '../../base/suggest.ts';
 import type { SubmissionGrade } from './class-document.ts';
 
 type Condition = (grade: SubmissionGrade) => boolean;
@@ -19,7 +19,7 @@ const COMPARISONS: Record<string, (a: number, b: number) => boolean> = {
  *
  * @throws LabsError for any other text.
  */
-export function parseCondition(text: string): Condition {
+function parseCondition(text: string): Condition {
   const [, sign = '', limit = ''] = /^score\s*(<=|>=|<|>|=)\s*(max|\d+(?:\.\d+)?)$/.exec(text.trim()) ?? [];
   if (sign !== '') {
     const compare = known(COMPARISONS[sign], `comparison ${sign}`);
@@ -33,23 +33,17 @@ export function parseCondition(text: string): Condition {
 }
 
 /**
- * The submissions with one of these ids that meet the condition.
+ * The submissions of these students that meet the condition.
  *
- * @throws LabsError for an unknown id, and when no submission is left.
+ * @throws LabsError for an unknown student, and when no submission is left.
  */
 export function selectGrades(
   grades: readonly SubmissionGrade[],
   { students, where }: { students: readonly string[] | undefined; where: string | undefined },
 ): SubmissionGrade[] {
-  const ids = grades.map(({ id }) => id);
-  const unknown = students?.find((id) => !ids.includes(id));
-  if (unknown !== undefined) {
-    throw new LabsError('unknown-student', `the graded class has no student '${unknown}'`, {
-      hint: suggest(unknown, ids),
-    });
-  }
+  const named = students?.map((text) => findStudent(grades, text));
   const meets = where === undefined ? () => true : parseCondition(where);
-  const selected = grades.filter((grade) => (students?.includes(grade.id) ?? true) && meets(grade));
+  const selected = grades.filter((grade) => (named?.includes(grade) ?? true) && meets(grade));
   if (selected.length > 0) return selected;
   throw new LabsError('nothing-selected', '--where and --students select no submission of the class run', {
     hint: 'loosen --where or --students; without them, all submissions are graded again',

@@ -3,7 +3,7 @@ import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import { sumPoints } from '../../verdict/points.ts';
 import { covers } from '../record/adjustment-targets.ts';
 import { openTests } from './adjusted-points.ts';
-import type { SubmissionGrade } from './class-document.ts';
+import { type SubmissionGrade, runsIn } from './class-document.ts';
 
 export function hasWithheldTests({ tests }: Pick<SubmissionGrade, 'tests'>): boolean {
   return tests.some(({ isWithheld }) => isWithheld);
@@ -27,7 +27,7 @@ export function studentView(grade: SubmissionGrade): SubmissionGrade {
     .map((part) =>
       isPublic(part.id) ? part : { id: part.id, ...sumsOf(tests.filter(({ id }) => partOf(id) === part.id)) },
     );
-  const unbuilt = report.parts.flatMap((part) => part.tests).find(({ failure }) => failure?.kind === 'build')?.failure;
+  const unbuilt = runsIn({ report }).find(({ failure }) => failure?.kind === 'build')?.failure;
   const buildError = unbuilt && [...new Set([unbuilt.message, unbuilt.actual])].join('\n');
   return {
     ...rest,

@@ -7,7 +7,7 @@ import { passesFurtherSeed } from '../../verdict/referee.ts';
 import { plannedRunOfSpec } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
 import { portRunOf, type Recorded, testRunsOf } from '../record/referee-units.ts';
-import type { ClassSummary, SubmissionGrade } from './class-document.ts';
+import { type ClassSummary, type SubmissionGrade, runsIn } from './class-document.ts';
 import { comparedRuns, type Graded, type Others, withSameFiles, withSameRuns } from './copies.ts';
 
 type Suspect = ClassSummary['suspects'][number];
@@ -109,6 +109,6 @@ export function resemblances(what: (grade: SubmissionGrade) => string, all: read
 }
 
 /** Ids of the tests that have such a run. */
-function testsWhere({ report }: SubmissionGrade, wanted: (test: TestReport) => boolean): string[] {
-  return [...new Set(report.parts.flatMap(({ tests }) => tests.filter(wanted).map(({ id }) => id)))];
+function testsWhere(grade: SubmissionGrade, wanted: (test: TestReport) => boolean): string[] {
+  return [...new Set(runsIn(grade).flatMap((run) => (wanted(run) ? run.id : [])))];
 }

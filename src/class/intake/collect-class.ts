@@ -106,14 +106,14 @@ export async function collectClass(options: CollectOptions, take = takeFiles): P
       (source, place) => take(source, options, join(scratch, `submission-${place}`)),
       options,
     );
+    const search = { hasSearched: options.paths.length > 0, strays: strays.length };
     let entries: ClassEntry[] = [];
     for (const { owner, source, question } of handIns) {
       if (isTestStudent(owner) && (source ?? question ?? owner.earlier) === undefined) continue;
       const files = source && taken.get(source.uploads);
       const { earlier } = owner;
       const keepsTime = earlier !== undefined && (options.keepingTime?.includes(earlier) ?? false);
-      const strayCount = options.paths.length === 0 ? undefined : strays.length;
-      const entry = entryOf(owner, question === undefined ? files : { question }, strayCount);
+      const entry = entryOf(owner, question === undefined ? files : { question }, search);
       const timed = withTime(entry, { earlier, source, stated: statedFor(owner), keepsTime, policy: options.policy });
       entries.push(withPlatformDeadline(timed, owner));
     }
@@ -189,11 +189,12 @@ function withPlatformDeadline({ platformDeadline: _, ...entry }: ClassEntry, own
   return { ...entry, ...(platformDeadline && { platformDeadline }) };
 }
 
-/**
- * @param strays number of submissions that nobody in the roster has: one of them may be the student's. It is undefined
- * if no submissions were searched, and then the earlier finding stands.
- */
-function entryOf(owner: Owner, files: TakenFiles | undefined, strays: number | undefined): ClassEntry {
+/** @param strays number of submissions that nobody in the roster has: one of them may be the student's. */
+function entryOf(
+  owner: Owner,
+  files: TakenFiles | undefined,
+  { hasSearched, strays }: { hasSearched: boolean; strays: number },
+): ClassEntry {
   const { id, student, isListed, path, earlier } = owner;
   const nothing = { digest: '', problem: null, isMissing: false, leftOut: [], submittedAtMs: null };
   const facts = {
@@ -210,7 +211,7 @@ function entryOf(owner: Owner, files: TakenFiles | undefined, strays: number | u
   if (files !== undefined) return { ...nothing, ...files, ...facts };
   let problem = 'nothing was submitted';
   if (path) problem = `nothing was found at the roster’s path, ${basename(path)}`;
-  else if (strays === undefined) problem = earlier?.problem ?? problem;
+  else if (!hasSearched) problem = earlier?.problem ?? problem;
   else if (strays > 0)
     problem = `nothing was found under this name, but ${strays} submitted under a name that is not in the roster`;
   return { ...nothing, ...facts, problem, isMissing: true };

@@ -1,7 +1,7 @@
 import { showNumber } from '../../base/show-number.ts';
 import { html, type Markup } from '../../pages/markup.ts';
 import type { ScoringRule } from '../../verdict/points.ts';
-import type { RunIdentity, SubmissionGrade } from '../grades/class-document.ts';
+import { type RunIdentity, type SubmissionGrade, runsIn } from '../grades/class-document.ts';
 
 /** Number of characters shown of a digest. The tooltip has all of them. */
 const DIGEST_SHOWN = 12;
@@ -46,9 +46,7 @@ const HOSTS: Readonly<Record<RunIdentity['host'], string>> = {
 
 /** The seeds that have run. A part may take fewer than the config has, and a failure spares the rest. */
 function seedsInWords(grades: readonly SubmissionGrade[]): string {
-  const runs = grades
-    .flatMap(({ report }) => report.parts.flatMap(({ tests }) => tests))
-    .filter(({ status }) => status !== 'skipped');
+  const runs = grades.flatMap(runsIn).filter(({ status }) => status !== 'skipped');
   const known = new Set(runs.flatMap(({ seed, heldOut }) => (heldOut === undefined ? seed : [])));
   const secret = new Set(runs.flatMap(({ heldOut }) => heldOut ?? [])).size;
   return (

@@ -1,6 +1,6 @@
 import { groupBy } from '../../base/group-by.ts';
 import type { TestReport } from '../../report/document.ts';
-import type { SubmissionGrade } from '../grades/class-document.ts';
+import { type SubmissionGrade, runsIn } from '../grades/class-document.ts';
 
 /** One run of a test, under a name that its student may know. */
 interface NamedRun {
@@ -10,9 +10,8 @@ interface NamedRun {
 }
 
 /** A map from test to its runs, known seeds before held-out ones. */
-export function runsOf({ report }: SubmissionGrade): Map<string, NamedRun[]> {
-  const all = report.parts.flatMap(({ tests }) => tests);
+export function runsOf(grade: SubmissionGrade): Map<string, NamedRun[]> {
   const named = (run: TestReport) => ({ run, name: run.heldOut ? `held-out seed ${run.heldOut}` : `seed ${run.seed}` });
   const inOrder = (runs: TestReport[]) => runs.sort((a, b) => (a.heldOut ?? 0) - (b.heldOut ?? 0));
-  return new Map([...groupBy(all, ({ id }) => id)].map(([id, runs]) => [id, inOrder(runs).map(named)]));
+  return new Map([...groupBy(runsIn(grade), ({ id }) => id)].map(([id, runs]) => [id, inOrder(runs).map(named)]));
 }

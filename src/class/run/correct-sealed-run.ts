@@ -8,7 +8,6 @@ import { ClassResults } from '../record/class-results.ts';
 import { sha256 } from '../record/grade-spec.ts';
 import { type ClassEntry, RUN_FORMAT } from '../record/journal-record.ts';
 import { resultsIn, storedGrades } from './graded-class.ts';
-import { Journal } from './journal.ts';
 import type { RunFolder } from './run-folder.ts';
 import { writeGrades } from './write-grades.ts';
 
@@ -29,8 +28,7 @@ export async function correctSealedRun(
       hint: 'restore it from a copy, or grade everybody again with `labs regrade`',
     });
   }
-  const { journal, records, tornBytes } = await Journal.open(folder.journalPath, folder);
-  try {
+  return folder.withJournal(async (journal, { records, tornBytes }) => {
     const document = sealedGrades(folder, entries, { stored });
     const isRecorded = isDeepStrictEqual(new ClassResults(records).entries, entries);
     if (isRecorded && (stored === undefined || hasSameScores(stored, document))) return stored ?? document;
@@ -44,9 +42,7 @@ export async function correctSealedRun(
     const grades = writeGrades(folder, document);
     if (folder.format === RUN_FORMAT) await journal.append(grades);
     return document;
-  } finally {
-    await journal.close();
-  }
+  });
 }
 
 /** Tells whether `grades.json` differs from the file that the journal has recorded. False if it has recorded none. */

@@ -1,3 +1,4 @@
+import { groupBy } from '../../base/group-by.ts';
 import { known } from '../../base/assert.ts';
 import type { UnitRecord } from '../record/journal-record.ts';
 import type { Unit } from '../record/units.ts';
@@ -34,11 +35,8 @@ export class Costs {
   #factor = 1;
 
   constructor(units: readonly Unit[], open: readonly Unit[], earlier: readonly UnitRecord[]) {
-    for (const { submissionDigest: code } of units) {
-      const account = this.#accounts.get(code) ?? { units: 0, open: 0, runs: 0, spentMs: 0, hasPassed: false };
-      account.units++;
-      this.#accounts.set(code, account);
-    }
+    for (const [code, { length }] of groupBy(units, ({ submissionDigest }) => submissionDigest))
+      this.#accounts.set(code, { units: length, open: 0, runs: 0, spentMs: 0, hasPassed: false });
     for (const { submissionDigest } of open) this.#accountOf(submissionDigest).open++;
     for (const record of earlier) if (this.#accounts.has(record.submissionDigest)) this.add(record);
     this.#earlierMs = this.#spentMs;

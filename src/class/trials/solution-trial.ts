@@ -70,7 +70,6 @@ export async function runSolution(
     units,
     results,
     record: async (record) => results.record(record),
-    scrub: (run) => run,
   };
   const hasFailed = ({ key }: Unit) => (results.verdictOf(key)?.status ?? 'passed') !== 'passed';
   const first = uniqueBy(graded, ({ testId }) => testId);

@@ -4,13 +4,12 @@ import { isDeepStrictEqual } from 'node:util';
 import { LabsError, orError } from '../../base/errors.ts';
 import { noEffect } from '../../base/print-notes.ts';
 import { installedGo } from '../../class/executors/go-release.ts';
-import type { SubmissionGrade } from '../../class/grades/class-document.ts';
+import { type SubmissionGrade, runsIn } from '../../class/grades/class-document.ts';
 import { withJudgedResults } from '../../class/grades/judged-results.ts';
 import { selectGrades } from '../../class/grades/select-grades.ts';
 import { timeWarnings } from '../../class/grades/time-warnings.ts';
 import { withSlowness, withStubs } from '../../class/intake/class-code.ts';
 import { readHandout } from '../../class/intake/staff-files.ts';
-import { findStudent } from '../../class/people/find-student.ts';
 import { ClassResults } from '../../class/record/class-results.ts';
 import { findSecret } from '../../class/record/course-secret.ts';
 import { type GradeSpec, hasReferee, sha256, specDigest } from '../../class/record/grade-spec.ts';
@@ -63,7 +62,10 @@ export function planRegrade(old: RunFolder, setting: Setting, options: RegradeOp
   const grades = before.document.submissions;
   const parts = spec.parts.map(({ id }) => id);
   const wantedParts = options.only === undefined ? parts : expandParts(config.course, [options.only]);
-  const wantedCode = new Set(selectedGrades(grades, options).map(({ digest }) => digest));
+  const students = options.students?.split(',');
+  const isOnlyRecount = options.recount && (options.only ?? students ?? options.where) === undefined;
+  const selected = isOnlyRecount ? [] : selectGrades(grades, { students, where: options.where });
+  const wantedCode = new Set(selected.map(({ digest }) => digest));
   const entries = withSlowness(withJudgedResults(results.entries, before.document), old.codeFolder).flatMap((entry) =>
     wantedCode.has(entry.digest) ? withStubs([entry], old.codeFolder, { spec }) : entry,
   );
@@ -142,14 +144,6 @@ export function planRegrade(old: RunFolder, setting: Setting, options: RegradeOp
   };
 }
 
-function selectedGrades(
-  grades: readonly SubmissionGrade[],
-  { recount, only, students, where }: RegradeOptions,
-): SubmissionGrade[] {
-  if (recount && (only ?? students ?? where) === undefined) return [];
-  return selectGrades(grades, { students: students?.split(',').map((text) => findStudent(grades, text).id), where });
-}
-
 /** The keys of the units that other waivers can change: those that have failed, or have met a waived rule. */
 function outdatedByWaivers(records: readonly UnitRecord[], old: GradeSpec, spec: GradeSpec): Set<string> {
   const mayChange = ({ run }: UnitRecord) =>
@@ -200,11 +194,7 @@ function carriedKeys(
 ): (record: UnitRecord) => string | undefined {
   const graded = new Set(unitsOf(spec, entries).map(({ key }) => key));
   const undecided = new Set(
-    grades.flatMap(({ digest, report }) =>
-      report.parts.flatMap(({ tests }) =>
-        tests.flatMap(({ id, status }) => (isDecided(VERDICTS[status]) ? [] : `${digest} ${id}`)),
-      ),
-    ),
+    grades.flatMap((grade) => runsIn(grade).flatMap(({ id, status }) => (isDecided(VERDICTS[status]) ? [] : `${grade.digest} ${id}`))),
   );
   return ({ submissionDigest, testId, seed, isPlain }) => {
     const key = unitKey(spec, submissionDigest, testId, seed, isPlain);

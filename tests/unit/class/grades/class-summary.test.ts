@@ -46,13 +46,14 @@ it('a row accounts for the points that only a stricter check has cost', () => {
   ]);
 });
 
-it('a row has a build error without the code that the compiler quotes', () => {
-  const actual = 'raft.ts:62:9: Unexpected ";"\n  62 │ start(a,;\n     ╵         ^';
+it('a row has only the first line of a build error, and the grade has all of them', () => {
+  const actual = 'raft.ts:62:9: Unexpected ";"\n  62 │ start(a,;\n     ╵         ^\nraft.ts:70:1: Unexpected "}"';
   const failure = { ...run('failed', 'd', 'the submission does not build').failure, kind: 'build', actual };
   const document = classOf([{ id: 'a', fate: () => 'build-error', runFacts: { failure } }]);
   expect(classText(document, new Chalk({ level: 0 }))).toMatch(
     /^ {2}a .* the submission does not build: raft.ts:62:9: Unexpected ";"\n/,
   );
+  expect(document.submissions[0]?.problem).toContain(actual);
 });
 
 it('the reason for a missing verdict stands in the review, and not in the row too', () => {

@@ -45,7 +45,6 @@ async function settle(
       close: async () => undefined,
     },
     record: async (record) => results.record(record),
-    scrub: (each) => each,
     onResult: (count) => {
       settled += count;
     },
