@@ -92,3 +92,20 @@ export function sessionsOf(history: History): Map<ClientId, number[]> {
 export function inCallOrder(history: History, places: Iterable<number>): number[] {
   return [...places].sort((a, b) => history[a]!.callAt - history[b]!.callAt || a - b);
 }
+
+/**
+ * Pairs of places that follow each other in their client's order. What is pending comes after what the client did
+ * before, but may take effect after what it does next.
+ */
+export function successors(history: History, isEffective: readonly boolean[]): [number, number][] {
+  const pairs: [number, number][] = [];
+  for (const places of sessionsOf(history).values()) {
+    let before: number | undefined;
+    for (const place of places) {
+      if (!isEffective[place]) continue;
+      if (before !== undefined) pairs.push([before, place]);
+      if (history[place]!.returnAt !== undefined) before = place;
+    }
+  }
+  return pairs;
+}

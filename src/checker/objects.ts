@@ -27,6 +27,7 @@ export interface SharedObject {
 
 const value = z.union([z.string(), z.number(), z.boolean(), z.null()]);
 const key = z.string();
+const item = z.union([z.string(), z.number()]);
 
 function define(
   shape: Omit<SharedObject, 'model' | 'input'> & { model: unknown; operations: readonly [z.ZodType, ...z.ZodType[]] },
@@ -91,9 +92,7 @@ export const OBJECTS: readonly SharedObject[] = [
     id: 'set',
     title: 'a set, initially empty',
     model: setModel,
-    operations: [
-      z.strictObject({ op: z.enum(['add', 'remove', 'contains']), element: z.union([z.string(), z.number()]) }),
-    ],
+    operations: [z.strictObject({ op: z.enum(['add', 'remove', 'contains']), element: item })],
     output: z.boolean().optional(),
     example: '{"op":"add"|"remove"|"contains","element":E} → true or false',
   }),
@@ -101,10 +100,7 @@ export const OBJECTS: readonly SharedObject[] = [
     id: 'queue',
     title: 'a first-in, first-out queue',
     model: queueModel,
-    operations: [
-      z.strictObject({ op: z.literal('enqueue'), item: z.union([z.string(), z.number()]) }),
-      z.strictObject({ op: z.literal('dequeue') }),
-    ],
+    operations: [z.strictObject({ op: z.literal('enqueue'), item }), z.strictObject({ op: z.literal('dequeue') })],
     output: z.union([z.string(), z.number(), z.null()]).optional(),
     example: '{"op":"enqueue","item":I}, {"op":"dequeue"} → I, or null when empty',
   }),
@@ -112,13 +108,7 @@ export const OBJECTS: readonly SharedObject[] = [
     id: 'lock',
     title: 'locks with one holder at a time',
     model: lockModel,
-    operations: [
-      z.strictObject({
-        op: z.enum(['acquire', 'release']),
-        holder: z.union([z.string(), z.number()]),
-        lock: z.string().optional(),
-      }),
-    ],
+    operations: [z.strictObject({ op: z.enum(['acquire', 'release']), holder: item, lock: key.optional() })],
     output: z.boolean().optional(),
     example: '{"op":"acquire"|"release","holder":H} → true or false',
   }),

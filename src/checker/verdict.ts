@@ -50,6 +50,8 @@ export interface CheckOptions {
 const DEFAULT_STEPS = 5_000_000;
 const DEFAULT_MEMORY_BYTES = 512 * 2 ** 20;
 
-export function budgetsOf({ maxSteps, maxMemoryBytes }: CheckOptions): { maxSteps: number; maxMemoryBytes: number } {
+export type Budgets = Record<keyof CheckOptions, number>;
+
+export function budgetsOf({ maxSteps, maxMemoryBytes }: CheckOptions): Budgets {
   return { maxSteps: maxSteps ?? DEFAULT_STEPS, maxMemoryBytes: maxMemoryBytes ?? DEFAULT_MEMORY_BYTES };
 }

@@ -2,7 +2,6 @@ import leven from 'leven';
 import { LineReader, type Operation, ParseError } from 'porcupine-ts';
 import type { SharedObject } from '../objects.ts';
 import { parseExactJson, Unexpected } from './exact-json.ts';
-import type { TextSink } from './jepsen-events.ts';
 import { isMap } from './jepsen-values.ts';
 import { OuterMaps } from './outer-maps.ts';
 
@@ -31,26 +30,33 @@ const START_LENGTH = 100;
 export function jsonOperations<Operation>(
   start: string,
   parse: (line: JsonObject) => Operation,
-  onOperation: (lined: Lined<Operation>) => void,
-): TextSink {
+): { push(chunk: string): void; end(): Lined<Operation>[] } {
+  const operations: Lined<Operation>[] = [];
   const times = new TimeLine();
   const onObject = (text: string, line: number): void => {
     try {
       const value = parseExactJson(text);
       if (!isMap(value)) throw new Unexpected('a JSON object');
       for (const name of ['call', 'return']) if (name in value) value[name] = times.numberOf(value[name]);
-      onOperation({ line, operation: parse(value) });
+      operations.push({ line, operation: parse(value) });
     } catch (error) {
       if (error instanceof SyntaxError) throw new ParseError(line, 'a JSON object', text);
       if (error instanceof Unexpected) throw new ParseError(line, error.message, text);
       throw error;
     }
   };
-  if (start.trimStart().startsWith('[')) return new OuterMaps('a JSON object', onObject);
-  return new LineReader((text, line) => {
+  const onLine = (text: string, line: number): void => {
     const first = text.slice(0, START_LENGTH).trimStart();
     if (first === '' ? text.trim() !== '' : !first.startsWith('#')) onObject(text, line);
-  });
+  };
+  const objects = start.trimStart().startsWith('[') ? new OuterMaps('a JSON object', onObject) : new LineReader(onLine);
+  return {
+    push: (chunk) => objects.push(chunk),
+    end() {
+      objects.end();
+      return operations;
+    },
+  };
 }
 
 export interface Interval {

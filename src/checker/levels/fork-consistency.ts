@@ -1,7 +1,7 @@
+import { groupBy } from '../../base/group-by.ts';
 import { describeOperation, describeValue } from '../describe.ts';
-import { type History, HistoryError, isCompleted, type Operation, type Value } from '../history.ts';
+import { type History, HistoryError, isCompleted, type Operation, successors, type Value } from '../history.ts';
 import { type Level, refuseLists } from '../level.ts';
-import { successors } from '../order/session-order.ts';
 import type { Illegal, Verdict } from '../verdict.ts';
 
 export const forkConsistency: Level = {
@@ -43,7 +43,7 @@ function decideForks(history: History): Verdict {
     before.set(place, parent);
   }
   const violation = alongLines(history, before);
-  if (violation === undefined) return summary(history, places, before);
+  if (violation === undefined) return summary(history, before);
   if (twin === undefined) return violation;
   const reason = `${told(history, twin)} has the same version vector as another operation, so it is unclear which of them others saw`;
   return { outcome: 'unknown', reason };
@@ -117,13 +117,12 @@ function illegal(anomaly: string, reason: string, culprits: readonly number[]): 
 
 /** Walks through the tree of lines, with the operations and the writes of the line so far. */
 function alongLines(history: History, before: ReadonlyMap<number, number | undefined>): Illegal | undefined {
-  const after = new Map<number | undefined, number[]>();
-  for (const [place, parent] of before) if (after.get(parent)?.push(place) === undefined) after.set(parent, [place]);
+  const after = groupBy(before.keys(), (place) => before.get(place));
   const lastOwn = new Map(successors(history, history.map(isCompleted)).map(([last, place]) => [place, last]));
   const line = new Set<number>();
   const writes = new Map<string, { place: number; value: Value }[]>();
   // An operation stays on the agenda while its branches are walked.
-  const agenda = after.get(undefined) ?? [];
+  const agenda: number[] = after.get(undefined) ?? [];
   for (let place = agenda.at(-1); place !== undefined; place = agenda.at(-1)) {
     const { accesses } = history[place]!;
     if (line.delete(place)) {
@@ -150,11 +149,8 @@ function alongLines(history: History, before: ReadonlyMap<number, number | undef
   return undefined;
 }
 
-function summary(
-  history: History,
-  places: readonly number[],
-  before: ReadonlyMap<number, number | undefined>,
-): Verdict {
+function summary(history: History, before: ReadonlyMap<number, number | undefined>): Verdict {
+  const places = [...before.keys()];
   const followed = new Set(before.values());
   const ends = places.filter((place) => !followed.has(place));
   if (ends.length <= 1) return { outcome: 'ok', order: places };

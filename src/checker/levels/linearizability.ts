@@ -4,7 +4,6 @@ import { describeAccess } from '../describe.ts';
 import { type Access, type History, HistoryError, type Operation, type Value } from '../history.ts';
 import type { Level } from '../level.ts';
 import { versionsOf } from '../order/versions.ts';
-import type { Verdict } from '../verdict.ts';
 
 export const linearizability: Level = {
   id: 'linearizability',
@@ -13,7 +12,10 @@ export const linearizability: Level = {
   takes: ['registers', 'lists'],
   check(history, options) {
     const { places, operations } = asModelOperations(history);
-    return inPlaces(checkLinearizable(accessModel, operations, options), places);
+    const verdict = checkLinearizable(accessModel, operations, options);
+    if (verdict.outcome !== 'illegal') return verdict;
+    const placed = (some: readonly number[]) => some.map((operation) => places[operation]!);
+    return { ...verdict, culprits: placed(verdict.culprits), witness: placed(verdict.witness) };
   },
 };
 
@@ -53,8 +55,10 @@ function asModelOperation(
   const { key } = access;
   const times = { clientId: client, callAt, returnAt };
   switch (access.op) {
-    case 'read':
-      return { input: { op: 'get', key, access }, output: textOf(access.value), ...times };
+    case 'read': {
+      const output = access.value === undefined ? undefined : textOf(access.value);
+      return { input: { op: 'get', key, access }, output, ...times };
+    }
     case 'write':
       return { input: { op: 'put', key, value: textOf(access.value), access }, output: undefined, ...times };
     case 'append':
@@ -62,16 +66,7 @@ function asModelOperation(
   }
 }
 
-function textOf(value: Value | readonly Value[]): string;
-function textOf(value: Value | readonly Value[] | undefined): string | undefined;
-function textOf(value: Value | readonly Value[] | undefined): string | undefined {
-  if (value === undefined) return undefined;
+function textOf(value: Value | readonly Value[]): string {
   if (Array.isArray(value)) return value.map((element) => `${JSON.stringify(element)};`).join('');
   return value === null ? '' : JSON.stringify(value);
-}
-
-function inPlaces(verdict: Verdict, places: readonly number[]): Verdict {
-  if (verdict.outcome !== 'illegal') return verdict;
-  const placed = (operations: readonly number[]) => operations.map((operation) => places[operation]!);
-  return { ...verdict, culprits: placed(verdict.culprits), witness: placed(verdict.witness) };
 }

@@ -1,5 +1,5 @@
+import { lastPosition } from '../../base/last-position.ts';
 import { describeOperation, describeValue } from '../describe.ts';
-import { firstIndex } from '../first-index.ts';
 import { type Access, type History, isCompleted, sessionsOf, type Value } from '../history.ts';
 import type { Level } from '../level.ts';
 import { type Illegal, illegal, type Verdict } from '../verdict.ts';
@@ -90,11 +90,11 @@ class KeyWrites {
 
   /** The first write to return of those that certainly replaced a value, which a read had returned at `readAt`. */
   changeAfter(value: Read['value'], readAt: number): number | undefined {
-    const calledAfter = (at: number) => (place: number) => this.#history[place]!.callAt > at;
+    const calledBy = (at: number) => (place: number) => this.#history[place]!.callAt <= at;
     const same = this.#lastToReturn.get(value) ?? [];
-    const writer = same[firstIndex(same, calledAfter(readAt)) - 1];
+    const writer = same[lastPosition(same, calledBy(readAt))];
     const writtenAt = writer === undefined ? -Infinity : this.#returnOf(writer);
-    return this.#firstToReturn[firstIndex(this.#firstToReturn, calledAfter(writtenAt))];
+    return this.#firstToReturn[lastPosition(this.#firstToReturn, calledBy(writtenAt)) + 1];
   }
 
   #returnOf(place: number): number {

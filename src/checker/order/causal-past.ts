@@ -1,7 +1,6 @@
-import { firstIndex } from '../first-index.ts';
-import { sessionsOf } from '../history.ts';
+import { lastPosition } from '../../base/last-position.ts';
+import { sessionsOf, successors } from '../history.ts';
 import type { Observations } from './observations.ts';
-import { successors } from './session-order.ts';
 
 /**
  * The past of every operation: what its client did before, the writes that it read, and the pasts of all these.
@@ -124,13 +123,13 @@ export class ThreadWrites {
   lastBefore(place: number, key: number): number[] {
     return this.#perThread(key, (places, thread) => {
       const count = this.#past.count(place, thread);
-      return firstIndex(places, (other) => this.#past.positionOf[other]! >= count) - 1;
+      return lastPosition(places, (other) => this.#past.positionOf[other]! < count);
     });
   }
 
   /** The first write of a key by each thread that has an operation in its past. */
   firstAfter(place: number, key: number): number[] {
-    return this.#perThread(key, (places) => firstIndex(places, (other) => this.#past.isBefore(place, other)));
+    return this.#perThread(key, (places) => lastPosition(places, (other) => !this.#past.isBefore(place, other)) + 1);
   }
 
   #perThread(key: number, indexIn: (places: readonly number[], thread: number) => number): number[] {

@@ -1,13 +1,13 @@
 import { describeValue, labels } from '../describe.ts';
 import { hasCycle } from '../graph/components.ts';
 import type { History, Operation } from '../history.ts';
-import { budgetsOf, type CheckOptions, type Illegal, illegal, type Verdict } from '../verdict.ts';
+import { type Budgets, budgetsOf, type CheckOptions, type Illegal, illegal, type Verdict } from '../verdict.ts';
 import { cycleAnomaly } from './cycle-anomaly.ts';
 import type { DependencyGraph, Rules } from './dependency-graph.ts';
 import { forceWrites } from './force-writes.ts';
 import { knownDependencies } from './known-dependencies.ts';
 import { isVerdict, type Observations, observe } from './observations.ts';
-import { findSchedule, type ScheduleBudget } from './schedule.ts';
+import { findSchedule } from './schedule.ts';
 import { AMBIGUOUS } from './versions.ts';
 
 /** The budget of the quick search, which comes before anything is inferred. */
@@ -52,7 +52,7 @@ export function decideOrder(history: History, rules: Rules, options: CheckOption
  * snapshot isolation: they are quickly found where there are any. Most systems keep more than they promise, most of the
  * time.
  */
-function strictOrder(observed: Observations, rules: Rules, budget: ScheduleBudget): readonly number[] | undefined {
+function strictOrder(observed: Observations, rules: Rules, budget: Budgets): readonly number[] | undefined {
   const stricter: Rules[] = [];
   if (rules.realtime !== 'all') stricter.push({ ...rules, realtime: 'all', snapshot: false });
   if (rules.snapshot) stricter.push({ ...rules, snapshot: false });
@@ -63,20 +63,20 @@ function strictOrder(observed: Observations, rules: Rules, budget: ScheduleBudge
   return undefined;
 }
 
-function quickOrder(dependencies: DependencyGraph, budget: ScheduleBudget): readonly number[] | undefined {
+function quickOrder(dependencies: DependencyGraph, budget: Budgets): readonly number[] | undefined {
   const few = QUICK_STEPS_PER_OPERATION * dependencies.observed.history.length;
   const schedule = findSchedule(dependencies, { ...budget, maxSteps: Math.min(budget.maxSteps, few) });
   return schedule.outcome === 'found' ? schedule.order : undefined;
 }
 
-function noOrder(history: History, rules: Rules, budget: ScheduleBudget): Illegal {
+function noOrder(history: History, rules: Rules, budget: Budgets): Illegal {
   const all = [...history.keys()];
   const witness = history.length <= SHRINK_MAX ? shrink(history, all, rules, budget) : all;
   const reason = `no order of the operations explains what they read; these ${witness.length} are enough to show it`;
   return illegal('no-order', reason, witness);
 }
 
-function shrink(history: History, all: readonly number[], rules: Rules, budget: ScheduleBudget): number[] {
+function shrink(history: History, all: readonly number[], rules: Rules, budget: Budgets): number[] {
   let kept = [...all];
   for (const place of all) {
     const fewer = kept.filter((other) => other !== place);
@@ -87,7 +87,7 @@ function shrink(history: History, all: readonly number[], rules: Rules, budget: 
 }
 
 /** True when a search finds that there is no order. Reads of operations that were left out do not count. */
-function isWithoutOrder(history: History, rules: Rules, budget: ScheduleBudget): boolean {
+function isWithoutOrder(history: History, rules: Rules, budget: Budgets): boolean {
   const observed = observe(history);
   if (isVerdict(observed)) return false;
   const dependencies = knownDependencies(observed, rules, budget.maxMemoryBytes);

@@ -1,9 +1,8 @@
 import { EDGE } from '../graph/graph.ts';
-import { isUpdate } from '../history.ts';
+import { isUpdate, successors } from '../history.ts';
 import { CausalPast, ThreadWrites } from './causal-past.ts';
 import { DependencyGraph, type RegisterVersions, type Rules } from './dependency-graph.ts';
 import type { Observations } from './observations.ts';
-import { successors } from './session-order.ts';
 import { NONE } from './versions.ts';
 import { addWritesInTime } from './writes-in-time.ts';
 
@@ -103,17 +102,7 @@ function replace(dependencies: DependencyGraph, version: number, replacements: r
     }
     return;
   }
-  replaceVia(dependencies, version, readers, replacements);
-}
-
-/** Does what `replace` does, with linearly many edges. Two operations that read and replace a version are a cycle. */
-function replaceVia(
-  dependencies: DependencyGraph,
-  version: number,
-  readers: readonly number[],
-  replacements: readonly number[],
-): void {
-  const { writerOf } = dependencies.observed.versions;
+  // A node in between keeps the number of edges linear. Two operations that read and replace a version are a cycle.
   const reads = new Set(readers);
   const both = replacements.filter((next) => reads.has(writerOf[next]!));
   const others = replacements.filter((next) => !reads.has(writerOf[next]!));

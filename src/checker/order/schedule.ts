@@ -1,16 +1,12 @@
 import { known } from '../../base/assert.ts';
 import { lastPosition } from '../../base/last-position.ts';
+import type { Budgets } from '../verdict.ts';
 import type { DependencyGraph } from './dependency-graph.ts';
 import { ScheduleState } from './schedule-state.ts';
 
 export type Schedule =
   | { readonly outcome: 'found'; readonly order: readonly number[] }
   | { readonly outcome: 'impossible' | 'exhausted' };
-
-export interface ScheduleBudget {
-  readonly maxSteps: number;
-  readonly maxMemoryBytes: number;
-}
 
 interface Choice {
   /** The number of nodes that were done before the choice. */
@@ -28,13 +24,13 @@ const BYTES_PER_FAILURE = 64;
  *
  * @returns the places of operations in the order of their commits.
  */
-export function findSchedule(dependencies: DependencyGraph, budget: ScheduleBudget): Schedule {
+export function findSchedule(dependencies: DependencyGraph, budget: Budgets): Schedule {
   return new Scheduler(dependencies, budget).run();
 }
 
 class Scheduler {
   readonly #dependencies: DependencyGraph;
-  readonly #budget: ScheduleBudget;
+  readonly #budget: Budgets;
   readonly #state: ScheduleState;
   readonly #waitsFor: Int32Array;
   /** Nodes that wait for nothing but the state of the store, most urgent first. */
@@ -45,7 +41,7 @@ class Scheduler {
   #steps = 0;
   #bytes = 0;
 
-  constructor(dependencies: DependencyGraph, budget: ScheduleBudget) {
+  constructor(dependencies: DependencyGraph, budget: Budgets) {
     const { graph } = dependencies;
     this.#dependencies = dependencies;
     this.#budget = budget;

@@ -1,7 +1,7 @@
 import { LabsError } from '../../base/errors.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { canonicalText } from '../../checker/files/edn.ts';
-import type { JepsenHistory } from '../../checker/files/jepsen.ts';
+import { type JepsenHistory, JepsenParser } from '../../checker/files/jepsen.ts';
 import { asAccesses, asObjectOperations, subjectOfJepsen, withInitial } from '../../checker/files/jepsen-workloads.ts';
 import { eventualSet } from '../../checker/files/workloads/eventual-set.ts';
 import { JEPSEN_WORKLOADS } from '../../checker/files/workloads/registry.ts';
@@ -11,7 +11,7 @@ import type { Value } from '../../checker/history.ts';
 import { linearizability } from '../../checker/levels/linearizability.ts';
 import type { CheckOptions } from '../../checker/verdict.ts';
 import { type CheckedFile, checkLevel, checkObject, notingNoSuccess, toldVerdict } from './check-subject.ts';
-import { type OpenedFile, readJepsen } from './read-history.ts';
+import { type OpenedFile, readOperations } from './read-history.ts';
 import { findSubject, isLevel, isSharedObject, type Subject } from './subjects.ts';
 
 /** The question about a file, as far as the user has put it. */
@@ -25,7 +25,7 @@ export interface CheckRequest extends WorkloadOptions {
 /** Judges a history of Jepsen. @throws ParseError for an operation that does not fit the subject. */
 export async function checkJepsen(file: OpenedFile, request: CheckRequest): Promise<[Subject, CheckedFile]> {
   const { named, initial } = request;
-  const recorded = await readJepsen(file);
+  const recorded = await readOperations(file, new JepsenParser(file.start));
   const subject = subjectOf(recorded, named);
   // Under a level that ignores real time, the writes that stand for the initial value could come last.
   if (initial !== undefined && !['register', 'cas-register', 'strict-serializability'].includes(subject.id)) {

@@ -2,20 +2,28 @@ import {
   checkOperations,
   explain,
   HistoryError as IllTimed,
+  jepsenEtcdParser,
   labelOperation,
   type Model,
   type Operation,
+  porcupineKvParser,
   visualize,
 } from 'porcupine-ts';
 import { LabsError } from '../../base/errors.ts';
 import { describeOperation } from '../../checker/describe.ts';
 import { parseAccessLine } from '../../checker/files/access-lines.ts';
-import { type JsonObject, type Lined, OtherMembers, objectLineParser } from '../../checker/files/json-lines.ts';
+import {
+  type JsonObject,
+  jsonOperations,
+  type Lined,
+  OtherMembers,
+  objectLineParser,
+} from '../../checker/files/json-lines.ts';
 import { type Operation as Accesses, HistoryError } from '../../checker/history.ts';
 import type { Level } from '../../checker/level.ts';
 import { accessModel, asModelOperations, linearizability } from '../../checker/levels/linearizability.ts';
-import { budgetsOf, type CheckOptions, type Verdict } from '../../checker/verdict.ts';
-import { type OpenedFile, readJsonLines, readOperations } from './read-history.ts';
+import { type Budgets, budgetsOf, type CheckOptions, type Verdict } from '../../checker/verdict.ts';
+import { type OpenedFile, readOperations } from './read-history.ts';
 import { isLevel, isSharedObject, type Subject } from './subjects.ts';
 
 const STEPS_PER_OPERATION = 100;
@@ -67,7 +75,7 @@ async function readMembers<Operation>(
   others: OtherMembers,
   wanted: readonly string[],
 ): Promise<Lined<Operation>[]> {
-  const lined = await readJsonLines(file, parse);
+  const lined = await readOperations(file, jsonOperations(file.start, parse));
   const absent = others.replaced(wanted);
   if (absent.length === 0) return lined;
   throw new LabsError(
@@ -77,6 +85,13 @@ async function readMembers<Operation>(
       hint: 'rename or remove these members: docs/reference/check.md describes the known ones',
     },
   );
+}
+
+/** Reads the operations of a text format. Its times are line numbers. */
+async function readText(file: OpenedFile): Promise<Lined<Operation<unknown, unknown>>[]> {
+  const parser = file.format === 'porcupine' ? porcupineKvParser() : jepsenEtcdParser();
+  const operations = await readOperations<Operation<unknown, unknown>>(file, parser);
+  return operations.map((operation) => ({ line: operation.callAt, operation }));
 }
 
 function quoted(names: Iterable<string>): string {
@@ -93,7 +108,7 @@ async function checkLines(
     const lined =
       file.format === 'jsonl'
         ? await readMembers(file, objectLineParser(subject, others), others, ['return', 'output'])
-        : (await readOperations(file)).map((operation) => ({ line: operation.callAt, operation }));
+        : await readText(file);
     const ends = lined.map(({ operation }) => ({
       returnAt: operation.returnAt,
       aborted: file.format === 'jepsen' && isFailedInLog(operation),
@@ -102,10 +117,8 @@ async function checkLines(
   }
   if (isLevel(subject) && file.format === 'jsonl') {
     const lined = await readMembers(file, (line) => parseAccessLine(line, others), others, ['return']);
-    return notingNoSuccess(
-      checkLevel(file, subject, lined, budgets),
-      lined.map(({ operation }) => operation),
-    );
+    const history = lined.map(({ operation }) => operation);
+    return notingNoSuccess(checkLevel(file, subject, lined, budgets), history);
   }
   const needed = isLevel(subject) ? 'reads, writes and appends in JSON lines' : 'Jepsen or Maelstrom';
   throw new LabsError('wrong-format', `${subject.id} needs a history of ${needed}`, {
@@ -131,12 +144,8 @@ export function checkLevel(
   return explainingErrors(file, lines, () => {
     if (level === linearizability) {
       const { places, operations } = asModelOperations(history);
-      return checkModel(
-        accessModel,
-        operations,
-        places.map((place) => lines[place]!),
-        budgets,
-      );
+      const ownLines = places.map((place) => lines[place]!);
+      return checkModel(accessModel, operations, ownLines, budgets);
     }
     const tell = (place: number) => ({ line: lines[place]!, operation: describeOperation(history[place]!) });
     return toldVerdict(level.check(history, budgetsFor(history.length, budgets)), history.length, tell);
@@ -144,7 +153,7 @@ export function checkLevel(
 }
 
 /** The budgets that the user has not set grow with the history, so that its length alone never exhausts them. */
-function budgetsFor(operations: number, { maxSteps, maxMemoryBytes }: CheckOptions): ReturnType<typeof budgetsOf> {
+function budgetsFor(operations: number, { maxSteps, maxMemoryBytes }: CheckOptions): Budgets {
   const usual = budgetsOf({});
   return {
     maxSteps: maxSteps ?? Math.max(usual.maxSteps, STEPS_PER_OPERATION * operations),

@@ -1,14 +1,11 @@
 import { createReadStream, existsSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { type HistoryParser, jepsenEtcdParser, porcupineKvParser } from 'porcupine-ts';
 import { decoderFor } from '../../base/decode-text.ts';
 import { LabsError } from '../../base/errors.ts';
 import { INPUT_BYTES_MAX } from '../../base/read-input.ts';
 import { showNumber } from '../../base/show-number.ts';
 import { suggest } from '../../base/suggest.ts';
-import { type JepsenHistory, JepsenParser } from '../../checker/files/jepsen.ts';
 import { looksLikeJepsen } from '../../checker/files/jepsen-events.ts';
-import { type JsonObject, jsonOperations, type Lined } from '../../checker/files/json-lines.ts';
 
 const CHUNK_BYTES = 2 ** 20;
 const BYTES_MAX = INPUT_BYTES_MAX.history;
@@ -133,36 +130,15 @@ function detect(start: string, name: string): FormatName {
   });
 }
 
-/** Reads the operations of a file of JSON objects, with their line numbers. */
-export async function readJsonLines<Operation>(
+/** Reads the operations of a file with the parser of its format. @throws LabsError if there are none. */
+export async function readOperations<Operation>(
   file: OpenedFile,
-  parse: (line: JsonObject) => Operation,
-): Promise<Lined<Operation>[]> {
-  const operations: Lined<Operation>[] = [];
-  const parser = jsonOperations(file.start, parse, (lined) => operations.push(lined));
-  await drain(file, parser);
-  return refusingNone(file, operations);
-}
-
-/** Reads the operations of a test of Jepsen. */
-export async function readJepsen(file: OpenedFile): Promise<JepsenHistory> {
-  return refusingNone(file, await drain(file, new JepsenParser(file.start)));
-}
-
-/** Reads the operations of a text format. Its times are line numbers. */
-export async function readOperations(file: OpenedFile): Promise<ReturnType<HistoryParser<unknown, unknown>['end']>> {
-  const parser = file.format === 'porcupine' ? porcupineKvParser() : jepsenEtcdParser();
-  return refusingNone(file, await drain(file, parser as HistoryParser<unknown, unknown>));
-}
-
-async function drain<Result>(file: OpenedFile, parser: { push(chunk: string): void; end(): Result }): Promise<Result> {
+  parser: { push(chunk: string): void; end(): Operation[] },
+): Promise<Operation[]> {
   for await (const chunk of file.chunks) parser.push(chunk);
-  return parser.end();
-}
-
-function refusingNone<Operation>({ name }: OpenedFile, operations: Operation[]): Operation[] {
+  const operations = parser.end();
   if (operations.length > 0) return operations;
-  throw new LabsError('empty-history', `${name} holds no operations of clients`, {
+  throw new LabsError('empty-history', `${file.name} holds no operations of clients`, {
     hint: 'a history has at least one operation: if the file has some, choose its format with --format',
   });
 }
