@@ -25,7 +25,7 @@ function course(): string {
 function machine(goVersion?: string, status: 'passed' | 'build-error' = 'passed'): Executor {
   return {
     async run(units, onResult) {
-      for (const { key } of units) await onResult({ key, run: run(status), goVersion }, 1);
+      for (const { key } of units) await onResult({ key, run: run(status), goVersion, durationMs: 1 });
     },
     close: async () => {},
   };

@@ -16,28 +16,25 @@ export interface PendingUnit extends Unit {
   explainsWith?: HintLevel;
 }
 
-/** The result of a unit, without real time. */
-interface UnitResult {
+export interface UnitResult {
   key: string;
   /** With the submission's stacks mapped. */
   run: UnitRun;
   /** The release of Go that built the code; undefined for other code, or if there is no Go. */
   goVersion?: string | undefined;
-}
-
-export interface TimedResult {
-  result: UnitResult;
   /** CPU time. */
   durationMs: number;
 }
 
 /** A run without what depends on the machine, and what no report shows. */
-export function asResult({ key }: Unit, { durationMs, courseRun: _, ...run }: RunResult): TimedResult {
+export function asResult({ key }: Unit, { durationMs, courseRun: _, ...run }: RunResult): UnitResult {
   const { failure, findings } = run;
   const told = { failure: failure && worded(failure), ...(findings && { findings: findings.map(worded) }) };
-  const result = { key, run: { ...run, ...told, faults: [], losses: [], nodes: [] } };
-  return { result, durationMs: Math.round(durationMs) };
+  return { key, run: { ...run, ...told, faults: [], losses: [], nodes: [] }, durationMs: Math.round(durationMs) };
 }
+
+export type OnResult = (result: UnitResult) => Promise<void>;
+export type IsWanted = (unit: Unit) => boolean;
 
 /**
  * Carries out units, in any order, wherever it likes. `onResult` is awaited before the unit counts as done; a result
@@ -46,10 +43,6 @@ export function asResult({ key }: Unit, { durationMs, courseRun: _, ...run }: Ru
  * @throws LabsError when it cannot go on; what has been reported stays valid.
  */
 export interface Executor {
-  run(
-    units: readonly PendingUnit[],
-    onResult: (result: UnitResult, durationMs: number) => Promise<void>,
-    isWanted?: (unit: Unit) => boolean,
-  ): Promise<void>;
+  run(units: readonly PendingUnit[], onResult: OnResult, isWanted?: IsWanted): Promise<void>;
   close(): Promise<void>;
 }

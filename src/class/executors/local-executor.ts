@@ -7,7 +7,7 @@ import type { RunResult } from '../../verdict/run-result.ts';
 import { type GradeSpec, handoutIn, testOfSpec } from '../record/grade-spec.ts';
 import type { Unit } from '../record/units.ts';
 import { BuildBudget } from './build-budget.ts';
-import { asResult, type Executor } from './executor.ts';
+import { asResult, type Executor, type IsWanted, type OnResult, type PendingUnit } from './executor.ts';
 import { installedGo, needsGoIn } from './go-release.ts';
 import { LabCode } from './lab-code.ts';
 import { UnitWorker } from './unit-worker.ts';
@@ -37,13 +37,11 @@ export class LocalExecutor implements Executor {
     this.#simulators = new IdleWorkers(options.jobs);
   }
 
-  run(...[units, onResult, isWanted]: Parameters<Executor['run']>): Promise<void> {
+  run(units: readonly PendingUnit[], onResult: OnResult, isWanted?: IsWanted): Promise<void> {
     const needsGo = needsGoIn(this.#options.spec, this.#options.folderOf);
     const goVersion = units.some(needsGo) ? installedGo() : undefined;
-    const report = (unit: Unit, run: RunResult) => {
-      const { result, durationMs } = asResult(unit, run);
-      return onResult({ ...result, ...(needsGo(unit) && { goVersion }) }, durationMs);
-    };
+    const report = (unit: Unit, run: RunResult) =>
+      onResult({ ...asResult(unit, run), ...(needsGo(unit) && { goVersion }) });
     return this.#pool.run(this.#byCode(units), report, isWanted);
   }
 

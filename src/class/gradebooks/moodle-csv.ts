@@ -1,5 +1,5 @@
 import { LabsError } from '../../base/errors.ts';
-import { groupBy } from '../../base/group-by.ts';
+import { groupsOf } from '../../base/group-by.ts';
 import { roundPoints } from '../../verdict/points.ts';
 import type { SubmissionGrade } from '../grades/class-document.ts';
 import { shownPerson } from '../people/keys.ts';
@@ -34,8 +34,8 @@ export function moodleTermCsv(
 ): { text: string; leftOut: string[] } {
   const { by, hasBom } = request;
   const rows = gradebooks.flatMap((gradebook) => rowsOf(gradebook, request));
-  const students = [...groupBy(rows, ([key]) => key.toLowerCase()).values()].map((own) => ({
-    key: own[0]?.[0] ?? '',
+  const students = groupsOf(rows, ([key]) => key.toLowerCase()).map((own) => ({
+    key: own[0][0],
     cells: own.flatMap(([, ...cells]) => cells),
     hasAll: own.length === gradebooks.length,
   }));

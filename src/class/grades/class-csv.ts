@@ -5,73 +5,67 @@ import type { ReportDocument } from '../../report/document.ts';
 import { outcomesOf } from '../../report/test-outcome.ts';
 import { roundPoints, sumPoints } from '../../verdict/points.ts';
 import { adjustmentLines } from './adjusted-points.ts';
-import type { ClassDocument } from './class-document.ts';
+import type { ClassDocument, SubmissionGrade } from './class-document.ts';
 import { openReviews } from './open-reviews.ts';
+
+/** A column's cell in a student's row. */
+type CellOf = (grade: SubmissionGrade) => string | number | null | undefined;
 
 /** The text of `grades.csv`: one row per student. Every cell is quoted, and a missing score is blank, not zero. */
 export function classCsv(document: ClassDocument): string {
+  const columns = columnsOf(document);
+  const shown = (cell: ReturnType<CellOf>) => (typeof cell === 'number' ? cell : shownText(cell ?? ''));
+  const rows = document.submissions.map((grade) => Object.values(columns).map((cellOf) => shown(cellOf(grade))));
+  return stringify([Object.keys(columns), ...rows], { quoted: true, quoted_empty: true, escape_formulas: true });
+}
+
+function columnsOf(document: ClassDocument): Record<string, CellOf> {
   const { run, submissions } = document;
-  const isAdjusted = submissions.some(({ adjustments }) => adjustments);
   const remedies = new Map(
     openReviews(document).flatMap(({ id, what, remedy }) => (what === 'incomplete' && remedy ? [[id, remedy]] : [])),
   );
   const isMixed = submissions.some(({ gradedBy }) => gradedBy !== undefined);
   const hasVerdicts = submissions.some(({ report }) => report.summary.verdicts !== undefined);
   const hasAsides = submissions.some(({ report }) => asidesIn(report).length > 0);
-  const header = [
-    'student_id',
-    'name',
-    'email',
-    'status',
-    'max_score',
-    ...run.parts.map((part) => `part_${part}`),
-    'raw_score',
-    'late_factor',
-    'score',
-    'late',
-    'problem',
-    'left_out',
-    ...(isMixed ? ['graded_by'] : []),
-    ...(hasVerdicts ? ['course_passed', 'course_tests', 'extra_passed', 'extra_tests'] : []),
-    ...(hasAsides ? ['notes'] : []),
-    ...(hasVerdicts ? ['course_failed_stricter', 'course_earned', 'extra_earned'] : []),
-    ...(isAdjusted ? ['adjusted_by', 'adjustments'] : []),
-    ...(remedies.size > 0 ? ['remedy'] : []),
-  ];
-  const rows = submissions.map((grade) => {
-    const { id, student, status, points, parts, earned, late, score, problem, leftOut } = grade;
-    const isKnown = status === 'graded';
-    const tallies = [grade.report.summary.verdicts?.course, grade.report.summary.verdicts?.extra];
-    return [
-      id,
-      student.name ?? '',
-      student.email ?? '',
-      status,
-      points,
-      ...parts.map((part) => (isKnown ? part.earned : '')),
-      isKnown ? earned : '',
-      late?.factor ?? '',
-      score ?? '',
-      late?.explanation ?? (grade.isMarkedLate ? 'marked late by the platform' : ''),
-      problem ?? grade.untouched ?? '',
-      leftOut.join(', '),
-      ...(isMixed ? [grade.gradedBy?.join(' and ') ?? run.labsVersion] : []),
-      ...(hasVerdicts ? tallies.flatMap((tally) => [isKnown ? (tally?.passed ?? '') : '', tally?.tests ?? '']) : []),
-      ...(hasAsides ? [asidesIn(grade.report).join('; ')] : []),
-      ...(hasVerdicts ? pointsBySuite(grade.report).map((cell) => (isKnown ? cell : '')) : []),
-      ...(isAdjusted
-        ? [isKnown ? roundPoints(earned - grade.report.summary.earned) : '', adjustmentLines(grade).join('; ')]
-        : []),
-      ...(remedies.size > 0 ? [remedies.get(id) ?? ''] : []),
-    ].map((cell) => (typeof cell === 'number' ? cell : shownText(cell)));
-  });
-  return stringify([header, ...rows], { quoted: true, quoted_empty: true, escape_formulas: true });
+  return {
+    student_id: ({ id }) => id,
+    name: ({ student }) => student.name,
+    email: ({ student }) => student.email,
+    status: ({ status }) => status,
+    max_score: ({ points }) => points,
+    ...Object.fromEntries(run.parts.map((id, i) => [`part_${id}`, ifGraded(({ parts }) => parts[i]?.earned)])),
+    raw_score: ifGraded(({ earned }) => earned),
+    late_factor: ({ late }) => late?.factor,
+    score: ({ score }) => score,
+    late: ({ late, isMarkedLate }) => late?.explanation ?? (isMarkedLate && 'marked late by the platform'),
+    problem: ({ problem, untouched }) => problem ?? untouched,
+    left_out: ({ leftOut }) => leftOut.join(', '),
+    ...(isMixed && { graded_by: ({ gradedBy }) => gradedBy?.join(' and ') ?? run.labsVersion }),
+    ...(hasVerdicts && {
+      course_passed: ifGraded(({ report }) => report.summary.verdicts?.course.passed),
+      course_tests: ({ report }) => report.summary.verdicts?.course.tests,
+      extra_passed: ifGraded(({ report }) => report.summary.verdicts?.extra.passed),
+      extra_tests: ({ report }) => report.summary.verdicts?.extra.tests,
+    }),
+    ...(hasAsides && { notes: ({ report }) => asidesIn(report).join('; ') }),
+    // These cells lead from the tallies to the score.
+    ...(hasVerdicts && {
+      course_failed_stricter: ifGraded(({ report }) => report.summary.verdicts?.furtherFailures ?? 0),
+      course_earned: ifGraded(({ report }) => earnedIn(report, 'course')),
+      extra_earned: ifGraded(({ report }) => earnedIn(report, 'extra')),
+    }),
+    ...(submissions.some(({ adjustments }) => adjustments) && {
+      adjusted_by: ifGraded(({ earned, report }) => roundPoints(earned - report.summary.earned)),
+      adjustments: (grade) => adjustmentLines(grade).join('; '),
+    }),
+    ...(remedies.size > 0 && { remedy: ({ id }) => remedies.get(id) }),
+  };
 }
 
-/** These cells lead from the tallies to the score. */
-function pointsBySuite(report: ReportDocument): number[] {
-  const outcomes = outcomesOf(report);
-  const earnedIn = (suite: string) =>
-    sumPoints(outcomes.map(({ shown, earned }) => (shown.suite === suite ? earned : 0)));
-  return [report.summary.verdicts?.furtherFailures ?? 0, earnedIn('course'), earnedIn('extra')];
+function ifGraded(cellOf: CellOf): CellOf {
+  return (grade) => (grade.status === 'graded' ? cellOf(grade) : '');
+}
+
+function earnedIn(report: ReportDocument, suite: string): number {
+  return sumPoints(outcomesOf(report).map(({ shown, earned }) => (shown.suite === suite ? earned : 0)));
 }

@@ -1,6 +1,6 @@
-import { type TestReport } from '../../report/document.ts';
 import * as z from 'zod';
 import { ruleSchema } from '../../config/schema.ts';
+import type { TestReport } from '../../report/document.ts';
 import { reportSchema } from '../../report/schema.ts';
 
 const text = z.string();

@@ -1,4 +1,3 @@
-import { withBriefProblem } from './submission-grade.ts';
 import type { ChalkInstance } from 'chalk';
 import { shownLine } from '../../base/shown-text.ts';
 import { portsName } from '../../report/verdicts.ts';
@@ -6,6 +5,7 @@ import type { ClassDocument, ClassSummary, SubmissionGrade } from './class-docum
 import { countedTests, hasHistogram } from './class-figures.ts';
 import { HOW_TO_ADJUST, isUnfinished, needsReview, openReviews } from './open-reviews.ts';
 import { shownTitle } from './shown-title.ts';
+import { withBriefProblem } from './submission-grade.ts';
 
 const HARDEST_TOLD = 5;
 const BAR_CHARS = 40;

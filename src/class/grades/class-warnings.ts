@@ -9,7 +9,7 @@ import { realClockLine } from '../../verdict/referee.ts';
 import { WHOLE } from '../record/adjustment-targets.ts';
 import type { GradeSpec } from '../record/grade-spec.ts';
 import { openTests } from './adjusted-points.ts';
-import { type ClassDocument, type SubmissionGrade, runsIn } from './class-document.ts';
+import { type ClassDocument, runsIn, type SubmissionGrade } from './class-document.ts';
 
 const TOLD_MAX = 5;
 const ASIDES_MAX = 10;
@@ -30,13 +30,16 @@ export function classWarnings(
   const go = mixture('Go', withCode, ({ goVersions = [] }) => goVersions);
   const isUnbuilt = withCode.every(({ problem, earned }) => problem !== null && earned === 0);
   const blocked = setUpWarnings(submissions);
-  const hasWrongSettings = isUnbuilt && blocked.length === 0 && new Set(withCode.map(({ digest }) => digest)).size >= UNBUILT_MIN;
+  const hasWrongSettings =
+    isUnbuilt && blocked.length === 0 && new Set(withCode.map(({ digest }) => digest)).size >= UNBUILT_MIN;
   const { parts = [], tests = [] } = submissions[0] ?? {};
   const graded = parts.map((part) => ({ ...part, tests: tests.filter(({ id }) => partOf(id) === part.id) }));
   return [
     labs && `these grades come from ${labs}, whose tests differ; \`labs regrade\` regrades everybody with one version`,
-    go && `these grades come from ${go}, which may judge the same code differently; \`labs regrade\` regrades everybody with one release`,
-    hasWrongSettings && `no submission could be run for ${run.parts.join(', ')} of ${run.course}: check --course and --parts`,
+    go &&
+      `these grades come from ${go}, which may judge the same code differently; \`labs regrade\` regrades everybody with one release`,
+    hasWrongSettings &&
+      `no submission could be run for ${run.parts.join(', ')} of ${run.course}: check --course and --parts`,
     ...recountWarnings(spec ?? { ...run, parts: graded }),
     ...blocked,
     ...(spec?.handout === undefined || run.passesSolution ? [] : unpassedWarnings(submissions)),

@@ -4,7 +4,7 @@ import { isAtLimitOfMachine } from '../../verdict/repeats.ts';
 import { type GradeSpec, sha256, testOfSpec } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
 import { portRunOf, type Recorded } from '../record/referee-units.ts';
-import { type SubmissionGrade, runsIn } from './class-document.ts';
+import { runsIn, type SubmissionGrade } from './class-document.ts';
 import { isUnfinished } from './open-reviews.ts';
 
 /** A submission with its grade. */

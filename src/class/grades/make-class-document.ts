@@ -5,7 +5,13 @@ import { isDecided, roundPoints, VERDICTS } from '../../verdict/points.ts';
 import type { ClassResults } from '../record/class-results.ts';
 import { type GradeSpec, specDigest } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
-import { type ClassDocument, type ClassSummary, type RunIdentity, type SubmissionGrade, runsIn } from './class-document.ts';
+import {
+  type ClassDocument,
+  type ClassSummary,
+  type RunIdentity,
+  runsIn,
+  type SubmissionGrade,
+} from './class-document.ts';
 import { editedTestsIn } from './second-looks.ts';
 import { gradeSubmission } from './submission-grade.ts';
 import { findSuspects } from './suspects.ts';

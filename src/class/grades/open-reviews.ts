@@ -2,7 +2,7 @@ import { listIds } from '../../base/first-names.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import { WHOLE } from '../record/adjustment-targets.ts';
 import { isReviewed, openTests, unadjustedTests } from './adjusted-points.ts';
-import { type ClassDocument, type SubmissionGrade, runsIn } from './class-document.ts';
+import { type ClassDocument, runsIn, type SubmissionGrade } from './class-document.ts';
 
 /** Something that the staff should look at. Only an `incomplete` submission has no score until then. */
 export interface Review {

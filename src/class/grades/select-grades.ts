@@ -1,6 +1,6 @@
-import { findStudent } from '../people/find-student.ts';
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
+import { findStudent } from '../people/find-student.ts';
 import type { SubmissionGrade } from './class-document.ts';
 
 type Condition = (grade: SubmissionGrade) => boolean;

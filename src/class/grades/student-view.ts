@@ -3,7 +3,7 @@ import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import { sumPoints } from '../../verdict/points.ts';
 import { covers } from '../record/adjustment-targets.ts';
 import { openTests } from './adjusted-points.ts';
-import { type SubmissionGrade, runsIn } from './class-document.ts';
+import { runsIn, type SubmissionGrade } from './class-document.ts';
 
 export function hasWithheldTests({ tests }: Pick<SubmissionGrade, 'tests'>): boolean {
   return tests.some(({ isWithheld }) => isWithheld);

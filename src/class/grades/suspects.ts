@@ -7,7 +7,7 @@ import { passesFurtherSeed } from '../../verdict/referee.ts';
 import { plannedRunOfSpec } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
 import { portRunOf, type Recorded, testRunsOf } from '../record/referee-units.ts';
-import { type ClassSummary, type SubmissionGrade, runsIn } from './class-document.ts';
+import { type ClassSummary, runsIn, type SubmissionGrade } from './class-document.ts';
 import { comparedRuns, type Graded, type Others, withSameFiles, withSameRuns } from './copies.ts';
 
 type Suspect = ClassSummary['suspects'][number];

@@ -61,15 +61,8 @@ export async function collectClass(options: CollectOptions, take = takeFiles): P
     const members = joinRosters(options.rosters, options.before, warn);
     const register = new Register(members);
     const isStudent = (id: string) => register.find({ id }).kind !== 'unknown';
-    const found = await findSubmissions(options.paths, {
-      sandbox: options.sandbox,
-      layout: options.layout,
-      ownLabs: options.ownLabs,
-      scratch,
-      isStudent,
-      hasOwner: members.length === 0 ? undefined : ownerTest(members),
-      warn,
-    });
+    const hasOwner = members.length === 0 ? undefined : ownerTest(members);
+    const found = await findSubmissions(options.paths, { ...options, scratch, isStudent, hasOwner, warn });
     const { owners, strays } = findOwners(members, openPossibleDownloads(members, found, warn), warn);
     for (const { id } of strays) warn(`${id} is not graded, because the roster does not have this name`);
     // One member's time is that of the whole group, as far as it has handed in together.
@@ -82,16 +75,11 @@ export async function collectClass(options: CollectOptions, take = takeFiles): P
       const { platformTime, attempts } = team.find((each) => each.platformTime) ?? owner;
       return { time: team.find((each) => each.time)?.time, platformTime, attempts };
     };
+    const mayEndDoubts = options.rosters.length > 0 && found.length > 0;
     const handIns = owners.map((owner) => {
       // A roster may have shown that the submission in doubt is somebody else's.
-      if (
-        options.rosters.length > 0 &&
-        found.length > 0 &&
-        owner.earlier?.question === UNCLEAR &&
-        owner.earlier.digest === ''
-      ) {
+      if (mayEndDoubts && owner.earlier?.question === UNCLEAR && owner.earlier.digest === '')
         owner.earlier = { ...owner.earlier, isMissing: true };
-      }
       return { owner, ...newSource(owner, warn) };
     });
     const staffPaths = [options.codeFolder, ...options.rosters.map(({ file }) => file)].map((each) => resolve(each));

@@ -2,11 +2,9 @@ import { existsSync, mkdtempSync, readdirSync, type Stats, statSync } from 'node
 import { basename, join, resolve } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { orElse } from '../../base/or-else.ts';
-import type { Sandbox } from '../../sandbox/sandbox.ts';
 import { fileAt } from '../../submission/file-at.ts';
 import { SIGNS } from '../../submission/find-submission.ts';
 import { signsOf } from '../../submission/typescript/typescript-submission.ts';
-import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { DOWNLOAD_OF_CLASSROOM_50 } from '../people/classroom50.ts';
 import { archiveEnding } from './archive/extract-archive.ts';
 import { asSubmission, type FoundSubmission, joinUploads, looksLikeDownload, type Place } from './found-submission.ts';
@@ -14,12 +12,9 @@ import { gradescopeSubmissions } from './gradescope-export.ts';
 import { nameOfWork } from './open-upload.ts';
 import { GRADESCOPE_LIST, platformName, studentsAmong, withKnownAddress } from './platform-name.ts';
 import { unpackInSandbox } from './read-in-sandbox.ts';
-import type { HandoutLayout } from './student-files.ts';
+import type { TakeOptions } from './take-files.ts';
 
-export interface Search {
-  sandbox: Sandbox;
-  layout?: HandoutLayout | undefined;
-  ownLabs?: readonly LabEntry[] | undefined;
+export interface Search extends Pick<TakeOptions, 'sandbox' | 'layout' | 'ownLabs'> {
   /** A folder for unpacked downloads. */
   scratch: string;
   /** True if a student of the class goes by this name. */

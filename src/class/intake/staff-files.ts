@@ -1,4 +1,4 @@
-import { closeSync, existsSync, openSync, readSync } from 'node:fs';
+import { closeSync, openSync, readSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { listNames } from '../../base/first-names.ts';
@@ -55,7 +55,7 @@ export function readHandout({ folder, studentFiles }: HandoutPlace): StaffFiles 
 
 /** Puts the staff's files beside the submissions of a run, under their digest. */
 export function keepHandout({ files, digest }: StaffFiles, codeFolder: string): void {
-  if (!existsSync(join(codeFolder, digest))) storeFiles(files, join(codeFolder, digest));
+  storeFiles(files, join(codeFolder, digest));
 }
 
 /** The files of a package with tests, by name: a wildcard would also take those that check the results. */

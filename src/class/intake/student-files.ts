@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { matchesGlobs } from '../../base/globs.ts';
-import { groupBy } from '../../base/group-by.ts';
+import { groupBy, groupsOf } from '../../base/group-by.ts';
 import { isVendored } from '../../base/is-vendored.ts';
 import { digestOf } from '../../submission/cache.ts';
 import { isSource, mayBeNeeded } from '../../submission/handout/lay-over.ts';
@@ -142,7 +142,7 @@ function chooseShift(fits: readonly Fit[], files: Files): Shift | undefined {
   const named = fits.filter(({ sharedFolders }) => sharedFolders > 0);
   if (named.length === 0 && packagesOf(fits).size > 1) return undefined;
   const nearest = least(named.length > 0 ? named : fits, depthOf);
-  const copies = [...groupBy(nearest, ({ from, to }) => `${from}\0${to}`).values()];
+  const copies = groupsOf(nearest, ({ from, to }) => `${from}\0${to}`);
   const complete = copies.filter((copy) => packagesOf(copy).size === packagesOf(nearest).size);
   const targets = new Set(complete.flat().map(({ target }) => target));
   const [chosen] = complete.find((copy) => copy.length === targets.size) ?? [];
@@ -161,7 +161,7 @@ function shifted(files: Files, { from, to }: Shift): Map<string, string> {
 
 /** The same by the `package` lines. Each package comes from the shallowest folder that has it. */
 function byPackage(fits: readonly Fit[], files: Files): Map<string, string> {
-  const chosen = [...groupBy(fits, ({ to }) => to).values()].flatMap((own) => least(own, depthOf));
+  const chosen = groupsOf(fits, ({ to }) => to).flatMap((own) => least(own, depthOf));
   requireOneVersion(chosen, files);
   for (const [source, own] of groupBy(chosen, (fit) => fit.source)) {
     if (own.length === 1) continue;

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 import { textOrBytes } from '../../base/decode-text.ts';
 import { LabsError } from '../../base/errors.ts';
@@ -102,8 +102,9 @@ export function inOrder(files: ReadonlyMap<string, Buffer>): Pick<SubmissionFile
 
 const SEPARATOR = Buffer.from(sep);
 
-/** Writes files below a folder, which is there completely or not at all. */
+/** Writes files below a folder that is named after their digest, unless it exists. It is there completely or not at all. */
 export function storeFiles(files: ReadonlyMap<string, Buffer>, folder: string): void {
+  if (existsSync(folder)) return;
   const temporary = `${folder}.${process.pid}.tmp`;
   rmSync(temporary, { recursive: true, force: true });
   mkdirSync(temporary, { recursive: true });

@@ -1,4 +1,4 @@
-import { accessSync, constants, cpSync, existsSync, rmSync } from 'node:fs';
+import { accessSync, constants, cpSync, rmSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
@@ -81,8 +81,7 @@ export async function takeFiles(
     const { files, digest } = graded && older ? graded : own;
     const isArranged = read.isArranged || older?.isArranged;
     const testFiles = read.testFiles ?? testFilesIn(files);
-    const folder = join(codeFolder, digest);
-    if (!existsSync(folder)) storeFiles(files, folder);
+    storeFiles(files, join(codeFolder, digest));
     return {
       digest,
       leftOut: handouts ? [...leftOut, `all but the outermost of the handouts ${handouts.join(', ')}`] : leftOut,

@@ -1,7 +1,7 @@
 import { showNumber } from '../../base/show-number.ts';
 import { html, type Markup } from '../../pages/markup.ts';
 import type { ScoringRule } from '../../verdict/points.ts';
-import { type RunIdentity, type SubmissionGrade, runsIn } from '../grades/class-document.ts';
+import { type RunIdentity, runsIn, type SubmissionGrade } from '../grades/class-document.ts';
 
 /** Number of characters shown of a digest. The tooltip has all of them. */
 const DIGEST_SHOWN = 12;

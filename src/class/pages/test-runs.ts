@@ -1,6 +1,6 @@
 import { groupBy } from '../../base/group-by.ts';
 import type { TestReport } from '../../report/document.ts';
-import { type SubmissionGrade, runsIn } from '../grades/class-document.ts';
+import { runsIn, type SubmissionGrade } from '../grades/class-document.ts';
 
 /** One run of a test, under a name that its student may know. */
 interface NamedRun {

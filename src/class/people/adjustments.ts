@@ -1,6 +1,6 @@
 import { orError } from '../../base/errors.ts';
 import { listIds } from '../../base/first-names.ts';
-import { groupBy } from '../../base/group-by.ts';
+import { groupBy, groupsOf } from '../../base/group-by.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { suggest } from '../../base/suggest.ts';
 import { expandParts, findTest } from '../../config/names.ts';
@@ -244,10 +244,8 @@ function targetIn({ name, table, row }: AdjustmentRow, { adjustments = [] }: Cla
 }
 
 function requireDistinct(rows: readonly OwnRow[]): void {
-  for (const [first, second] of groupBy(
-    rows,
-    ({ entry, targetId, isOfGroup }) => `${isOfGroup} ${targetId} ${entry.id}`,
-  ).values()) {
+  const keyOf = ({ entry, targetId, isOfGroup }: OwnRow) => `${isOfGroup} ${targetId} ${entry.id}`;
+  for (const [first, second] of groupsOf(rows, keyOf)) {
     if (second === undefined) continue;
     const what = `line ${first.row.line} already adjusts ${first.targetId || 'the score'} for '${first.id}'`;
     throw second.table.wrong(second.row, 'id', what, 'join the two rows');

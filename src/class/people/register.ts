@@ -1,3 +1,4 @@
+import { groupBy } from '../../base/group-by.ts';
 import { lettersOf } from '../tables/columns.ts';
 import {
   differingKinds,
@@ -58,14 +59,12 @@ export class Register<P extends Person> {
   /** Finds different people, such as the rows of a table. Nobody is found twice, and a key goes before a name. */
   findEach(all: readonly Keys[]): Match<P>[] {
     const matches = all.map((keys) => this.find(keys));
-    const claims = new Map<P, string[]>();
-    for (const match of matches) {
-      if (match.kind === 'found') claims.set(match.person, [...(claims.get(match.person) ?? []), match.by]);
-    }
+    const found = matches.filter((match) => match.kind === 'found');
+    const claims = groupBy(found, ({ person }) => person);
     return matches.map((match) => {
       if (match.kind !== 'found') return match;
       const every = claims.get(match.person) ?? [];
-      const strong = every.filter((by) => by !== 'name').length;
+      const strong = every.filter(({ by }) => by !== 'name').length;
       if (match.by === 'name' && strong > 0) return { kind: 'unknown' };
       return (strong || every.length) === 1
         ? match

@@ -108,12 +108,7 @@ function hasOwnHeader(table: Table): boolean {
 /** Cells that reports keep under their own headers. Those of a platform's export are marks of other assignments. */
 function otherCells(table: Table, { cells }: Row): Record<string, string> {
   if (table.kind !== 'table') return {};
-  const read: readonly string[] = [
-    '',
-    'path',
-    'submitted_at',
-    ...PERSON_COLUMNS.filter((name) => !name.endsWith('_name')),
-  ];
+  const read = ['', 'path', 'submitted_at', ...PERSON_COLUMNS.filter((name) => !name.endsWith('_name'))];
   const all = table.header.cells.map((name, column) => [name.toLowerCase(), cells[column] ?? ''] as const);
   return Object.fromEntries(
     all.filter(

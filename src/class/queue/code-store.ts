@@ -71,8 +71,8 @@ export class CodeStore {
     const texts = filesSchema.parse(JSON.parse(text.toString()));
     const files = new Map(texts.map(([path, base64]) => [path, Buffer.from(base64, 'base64')]));
     if (digestOf(files) !== digest) throw new Error(`the code in Redis is not that of ${digest}`);
-    // Another job may have fetched the same code meanwhile.
-    if (!existsSync(target)) storeFiles(files, target);
+    // Another job may have fetched the same code meanwhile, and then its copy stays.
+    storeFiles(files, target);
     return target;
   }
 

@@ -6,7 +6,7 @@ import type { ProcessIsolation } from '../../execution/messages.ts';
 import { releaseCache } from '../../submission/cache.ts';
 import { PrivateFolder } from '../../submission/private-folder.ts';
 import { BuildBudget } from '../executors/build-budget.ts';
-import { asResult, type TimedResult } from '../executors/executor.ts';
+import { asResult, type UnitResult } from '../executors/executor.ts';
 import { LabCode } from '../executors/lab-code.ts';
 import { UnitWorker } from '../executors/unit-worker.ts';
 import { handoutIn, testOfSpec } from '../record/grade-spec.ts';
@@ -34,7 +34,7 @@ export interface QueueWorkerOptions {
   /** Folder for the code of the submissions. */
   codeFolder: string;
   isolationOf: (spec: UnitJob['spec']) => ProcessIsolation | undefined;
-  onDone: (unit: Unit, done: TimedResult) => void;
+  onDone: (unit: Unit, done: UnitResult) => void;
 }
 
 /** The staff's solution on this worker's disk. */
@@ -181,7 +181,7 @@ export class QueueWorker {
         this.#options.isolationOf(spec),
         this.#simulators,
       );
-    const results: TimedResult[] = [];
+    const results: UnitResult[] = [];
     for (const each of [unit, ...(data.companions ?? [])]) {
       const done = asResult(each, await worker.run(each));
       this.#options.onDone(each, done);

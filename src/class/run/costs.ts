@@ -1,5 +1,5 @@
-import { groupBy } from '../../base/group-by.ts';
 import { known } from '../../base/assert.ts';
+import { groupBy } from '../../base/group-by.ts';
 import type { UnitRecord } from '../record/journal-record.ts';
 import type { Unit } from '../record/units.ts';
 

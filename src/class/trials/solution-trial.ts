@@ -76,10 +76,8 @@ export async function runSolution(
   await runGraded(first, options);
   // A test that has failed at once needs no more seeds, each of which might run into a limit.
   const failedAtOnce = first.filter(hasFailed).map(({ testId }) => testId);
-  await runGraded(
-    units.filter(({ testId }) => !failedAtOnce.includes(testId)),
-    options,
-  );
+  const promising = units.filter(({ testId }) => !failedAtOnce.includes(testId));
+  await runGraded(promising, options);
 
   const failed = uniqueBy(units.filter(hasFailed), ({ testId }) => testId);
   const asPlain = (unit: Unit): Unit => ({

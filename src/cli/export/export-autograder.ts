@@ -207,10 +207,8 @@ async function handoutFiles(
   describeHandout(handout);
   const packages = installedGo() === undefined ? [] : tests.map((test) => test.package);
   const modules = await modulesToCarry(handout.folder, packages);
-  printNotes(
-    'warning',
-    modules.complaints.map((complaint) => `the autograder lacks a module that go.mod requires: ${complaint}`),
-  );
+  for (const complaint of modules.complaints)
+    printNotes('warning', [`the autograder lacks a module that go.mod requires: ${complaint}`]);
   // The handout's copies of the students' files only tell where a submission's files belong.
   const emptied = layout.sources.flatMap(([path, name]) =>
     isSolution && matchesGlobs(layout.studentFiles, path) ? [[path, Buffer.from(`package ${name}\n`)] as const] : [],

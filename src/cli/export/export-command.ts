@@ -78,23 +78,17 @@ function moodle(): Command {
 }
 
 function autograders(): Command[] {
+  const inFolder = (name: GradingSystem, description: string) =>
+    autograder(name, description).option('--out <dir>', 'new folder to write', `${name}-autograder`);
   return [
     autograder('gradescope', 'create an autograder for Gradescope, as a zip')
-      .option('--out <file>', 'file to write', 'gradescope-autograder.zip')
+      .option(OUT, 'file to write', 'gradescope-autograder.zip')
       .option(
         '--allow-weaker-sandbox',
         'with --machine native: grade even without namespaces, where student code can reach the network',
       ),
-    autograder('classroom50', 'create an autograder for Classroom 50, as a folder').option(
-      '--out <dir>',
-      'new folder to write',
-      'classroom50-autograder',
-    ),
-    autograder('autolab', 'create an autograder for Autolab: autograde-Makefile and autograde.tar').option(
-      '--out <dir>',
-      'new folder to write',
-      'autolab-autograder',
-    ),
+    inFolder('classroom50', 'create an autograder for Classroom 50, as a folder'),
+    inFolder('autolab', 'create an autograder for Autolab: autograde-Makefile and autograde.tar'),
   ];
 }
 

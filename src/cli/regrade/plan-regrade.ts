@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { LabsError, orError } from '../../base/errors.ts';
 import { noEffect } from '../../base/print-notes.ts';
 import { installedGo } from '../../class/executors/go-release.ts';
-import { type SubmissionGrade, runsIn } from '../../class/grades/class-document.ts';
+import { runsIn, type SubmissionGrade } from '../../class/grades/class-document.ts';
 import { withJudgedResults } from '../../class/grades/judged-results.ts';
 import { selectGrades } from '../../class/grades/select-grades.ts';
 import { timeWarnings } from '../../class/grades/time-warnings.ts';
@@ -194,7 +194,9 @@ function carriedKeys(
 ): (record: UnitRecord) => string | undefined {
   const graded = new Set(unitsOf(spec, entries).map(({ key }) => key));
   const undecided = new Set(
-    grades.flatMap((grade) => runsIn(grade).flatMap(({ id, status }) => (isDecided(VERDICTS[status]) ? [] : `${grade.digest} ${id}`))),
+    grades.flatMap((grade) =>
+      runsIn(grade).flatMap(({ id, status }) => (isDecided(VERDICTS[status]) ? [] : `${grade.digest} ${id}`)),
+    ),
   );
   return ({ submissionDigest, testId, seed, isPlain }) => {
     const key = unitKey(spec, submissionDigest, testId, seed, isPlain);

@@ -15,7 +15,7 @@ export function runReport(run: string, options: { out?: string }): number {
   if (term !== undefined) {
     const folder = options.out ?? join(run, 'report');
     const href = relative(folder, term.path).split(sep).map(encodeURIComponent).join('/');
-    writePages(new Map([['index.html', termPage(term.readDocument(), href)]]), folder);
+    writePages([['index.html', termPage(term.readDocument(), href)]], folder);
     console.log(`${join(folder, 'index.html')}: the term`);
     printNotes(
       'warning',
@@ -25,8 +25,7 @@ export function runReport(run: string, options: { out?: string }): number {
   }
   const document = readClassDocument(run);
   const folder = options.out ?? join(dirname(findGrades(run)), 'report');
-  const pages = classPages(document);
-  writePages(pages, folder);
+  writePages(classPages(document), folder);
   const { submissions } = document.summary;
   console.log(
     `${join(folder, 'index.html')}: the class, with ${submissions} ${submissions === 1 ? 'page' : 'pages'} of submissions`,

@@ -2,7 +2,7 @@ import { EXIT } from '../../base/exit-code.ts';
 import { labsVersion } from '../../base/labs-version.ts';
 import { noteNoEffect, printNotes } from '../../base/print-notes.ts';
 import { temporaryFolder } from '../../base/temporary-folder.ts';
-import type { TimedResult } from '../../class/executors/executor.ts';
+import type { UnitResult } from '../../class/executors/executor.ts';
 import { installedGo } from '../../class/executors/go-release.ts';
 import { Connection } from '../../class/queue/connect.ts';
 import { QueueWorker } from '../../class/queue/queue-worker.ts';
@@ -63,8 +63,8 @@ function isolations(allowWeaker: boolean): (spec: UnitJob['spec']) => ReturnType
   });
 }
 
-function tell(unit: Unit, { result, durationMs }: TimedResult): void {
+function tell(unit: Unit, { run, durationMs }: UnitResult): void {
   // The line leaves out the seed, because logs are shared, and students must not know every seed.
   const who = unit.submissionDigest.slice(0, 12);
-  console.log(`${who} ${unit.testId} ${result.run.status} (${(durationMs / 1_000).toFixed(1)} s)`);
+  console.log(`${who} ${unit.testId} ${run.status} (${(durationMs / 1_000).toFixed(1)} s)`);
 }

@@ -71,7 +71,7 @@ test('a hidden test tells that it needed the real clock, but not why', () => {
 
 test('runs that differ on the real clock make nobody a suspect', () => {
   const verdictOf = (...runs: RunResult[]) =>
-    judgeSeed({ runs: runs.map((run) => asResult({ key: '' } as Unit, { ...run, realClock }).result.run) }).run;
+    judgeSeed({ runs: runs.map((run) => asResult({ key: '' } as Unit, { ...run, realClock }).run) }).run;
   expect(verdictOf(FAILED, PASSED)?.status).toBe('failed');
   expect(verdictOf(FAILED, PASSED)?.failure?.cause).toBeUndefined();
   expect(verdictOf({ ...FAILED, status: 'inconclusive' }, PASSED)?.status).toBe('passed');

@@ -6,7 +6,7 @@ import { VERDICTS } from '../../../../src/verdict/points.ts';
 
 test('a test that no worker could run is undecided, does not blame the code, and runs again at the next start', () => {
   const unit = { key: 'key', submissionDigest: 'code', testId: '2A/x', seed: 1, isHeldOut: false };
-  const { result } = asResult(unit, givenUpRun('job stalled'));
+  const result = asResult(unit, givenUpRun('job stalled'));
   const results = new ClassResults([1, 2].map((attempt) => ({ type: 'unit', ...unit, ...result, attempt })));
   const verdict = results.verdictOf(unit.key);
   expect(VERDICTS[verdict.status]).toBe('undecided');

@@ -39,7 +39,7 @@ async function settle(
         for (const unit of pending) {
           if (made.length === runsMax || isWanted?.(unit) === false) continue;
           made.push(unit);
-          await onResult({ key: unit.key, run: runOf(unit, unit.attempt) }, msOf(unit));
+          await onResult({ key: unit.key, run: runOf(unit, unit.attempt), durationMs: msOf(unit) });
         }
       },
       close: async () => undefined,
