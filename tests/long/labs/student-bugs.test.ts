@@ -47,7 +47,7 @@ const BUGS: readonly StudentBug[] = [
       ],
     },
     token: '1/crash-in-write@1',
-    message: /^when the coordinator exited, the job’s output files had missing or wrong lines$/,
+    message: /^after [\d.]+ s, the job’s output files had missing or wrong lines$/,
   },
   {
     name: 'get-without-mutex',
@@ -120,7 +120,7 @@ func (rf *Raft) unusedTicker() {`,
       'kvraft1/rsm/rsm.go': ['if !isLeader {\n\t\trsm.mu.Unlock()', 'if false && !isLeader {\nrsm.mu.Unlock()'],
     },
     token: '4A/swarm@1',
-    message: /^server \d has been waiting for too long$/,
+    message: /^no server completed a submitted request$/,
   },
   {
     name: 'waiter-after-start',
