@@ -123,7 +123,6 @@ export class Student {
    */
   async cpuS(words) {
     const before = this.#usedCpuS();
-    if (existsSync(join(this.folder, 'grading.config.json'))) words.push('--config', 'grading.config.json');
     const options = { cwd: this.folder, env: this.#env, stdio: 'ignore' };
     const child = spawn(process.execPath, [join(this.#clone, 'bin', 'labs.js'), ...words], options);
     let workerBytes = 0;
