@@ -33,6 +33,11 @@ function shortestScenario(result: FinishedRun, results: readonly FinishedRun[]):
     .filter(
       ({ plannedRun, run }) => !isHidden(plannedRun.test) && run.failure?.property === result.run.failure?.property,
     )
-    .reduce((shortest, other) => (other.run.events < shortest.run.events ? other : shortest), result).plannedRun;
+    .reduce((shortest, other) => (lengthOf(other) < lengthOf(shortest) ? other : shortest), result).plannedRun;
   return `the shortest test that violates this property: ${test.id}, ${test.title}`;
+}
+
+/** The events of a short run leave out all the runs before it, and the test's title does not describe that run. */
+function lengthOf({ run }: FinishedRun): number {
+  return run.failure?.isInShortRun ? Number.POSITIVE_INFINITY : run.events;
 }
