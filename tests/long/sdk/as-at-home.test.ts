@@ -54,7 +54,10 @@ describe.skipIf(!hasGo())('code that works with go test works here', () => {
 
   test('any other module is handed in by the command that the error names', async () => {
     const { src, env } = await handoutWith('example.org/ids');
-    await expect(resultIn(src, IN_SANDBOX, env)).rejects.toThrow(/`go\s+mod\s+vendor\s+-e`/);
+    expect(await resultIn(src, IN_SANDBOX, env)).toMatchObject({
+      status: 'inconclusive',
+      failure: { hint: expect.stringContaining('`go mod vendor -e`') },
+    });
     const go = (...args: string[]) =>
       execFileSync('go', args, { cwd: src, env: { ...process.env, ...env }, stdio: 'pipe' });
     go('get', `example.org/ids@${VERSION}`);
@@ -141,7 +144,7 @@ func (rf *Raft) callAfterSeeding() {
 test.skipIf(!hasGo())('a failing MapReduce gets no warning of labgob, which net/rpc does not use', async () => {
   const src = changedReference({
     'mr/rpc.go': ['\tNReduce int\n', '\tNReduce int\n\tmu sync.Mutex\n', '\t"strconv"\n', '\t"strconv"\n\t"sync"\n'],
-    'mr/coordinator.go': ['return isDone(c.maps) && isDone(c.reduces)\n}', 'return false\n}'],
+    'mr/worker.go': ['"%v %v\\n", key, reducef', '"%v: %v\\n", key, reducef'],
   });
   const { status, failure } = await resultIn(src, ['1/wc']);
   expect(status).toBe('failed');
