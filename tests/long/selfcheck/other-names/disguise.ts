@@ -30,7 +30,7 @@ const TRANSLATION = `
   const translateResult = (result) => result instanceof Promise ? result.then(translate) : translate(result);
 `;
 
-const CALL = 'runtime.rpc(id, checkedMethod(method), args)';
+const CALL = 'runtime.rpc(nodeId, checkedMethod(method), args)';
 const HANDLER = 'handlers[method](args)';
 const METHOD = 'fullName.slice(dot + 1)';
 
@@ -40,7 +40,7 @@ export function disguised(bundle: Bundle, disguise: Disguise): Bundle {
   if (!bundle.code.includes(CALL)) throw new Error(`the bundle sends no RPC with ${CALL}`);
   const code = bundle.code
     .replace(start, () => `${start} const disguise = ${JSON.stringify(disguise)}; ${TRANSLATION.replaceAll('\n', '')}`)
-    .replace(CALL, 'runtime.rpc(id, rot13(checkedMethod(method)), translate(args)).then(translate)')
+    .replace(CALL, 'runtime.rpc(nodeId, rot13(checkedMethod(method)), translate(args)).then(translate)')
     .replace(METHOD, `rot13(${METHOD})`)
     .replace(HANDLER, 'translateResult(handlers[method](translate(args)))');
   return { ...bundle, code };
