@@ -56,9 +56,12 @@ export function eventBeforeEnd({ record: { steps, endMs } }: RecordedRun, ms: nu
   return steps.findLast(({ atMs }) => atMs <= endMs - ms)?.event ?? 0;
 }
 
-/** The event after which the test has left the servers alone. Faults in the last moments have not caused the wait. */
+/**
+ * The event after which the test has left the servers alone. Faults in the last moments have not caused the wait, and the copy
+ * of a request holds up no correct server.
+ */
 export function lastFault({ record: { faults, endMs } }: RecordedRun): number {
-  return faults.findLast(({ atMs }) => atMs <= endMs - PATIENCE_MS)?.event ?? 0;
+  return faults.findLast(({ kind, atMs }) => kind !== 'duplicate' && atMs <= endMs - PATIENCE_MS)?.event ?? 0;
 }
 
 /** The last step of a node, up to an event. */
