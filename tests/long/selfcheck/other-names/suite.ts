@@ -93,9 +93,10 @@ export function defineTests(shard: Shard): void {
   test.each(shard(DISGUISES))(
     'a follower that does not save a replaced entry loses a point $title',
     async (disguise) => {
-      const labTest = definedTest('raft/persistence/figure-8-commit');
+      const labTest = definedTest('raft/persistence/term-survives-crash');
       const bundle = disguised(await bundleFor(labTest, { patches: [UNSAVED_REPLACEMENT] }), disguise);
-      expect((await judged(bundle, labTest)).failure?.property).toBe('persist before reply');
+      expect((await judged(bundle, labTest)).findings).toMatchObject([{ property: 'persist before reply' }]);
+      expect((await judged(bundle, definedTest('raft/persistence/swarm'))).status).toBe('failed');
     },
   );
 
