@@ -1,7 +1,7 @@
 import { dirname, join } from 'node:path';
 import { ChildPool, type ChildPoolOptions } from '../../harness/nodes/process/child-pool.ts';
 import { BrokenChannel } from '../../harness/nodes/process/frames.ts';
-import type { Death } from '../../harness/nodes/process/nodes-died.ts';
+import { describeDeath } from '../../harness/nodes/process/nodes-died.ts';
 import type { OpenRealm, Realm, RealmOwner } from '../protocol.ts';
 import { CHILD_SCRIPT, TO_CHILD } from './turns.ts';
 
@@ -73,23 +73,10 @@ function openIn(pool: ChildPool, code: string, owner: RealmOwner): Realm {
     enter: (text) => exchange(TO_CHILD.enter, text),
     async close() {
       isOpen = false;
-      if (breakage !== undefined) return describe(await pool.death(child, breakage));
+      if (breakage !== undefined) return describeDeath(await pool.death(child, breakage), 'its code');
       if (batches === 0) pool.giveBack(child);
       else child.close();
       return undefined;
     },
   };
-}
-
-function describe(death: Death): string {
-  switch (death.kind) {
-    case 'stuck':
-      return `its code did not return within ${death.stepCpuMs / 1000} s of CPU time`;
-    case 'out-of-cpu-time':
-      return `it used more than ${death.cpuS} s of CPU time`;
-    case 'out-of-memory':
-      return 'it ran out of memory';
-    case 'ended':
-      return death.description;
-  }
 }

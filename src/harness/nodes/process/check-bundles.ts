@@ -3,7 +3,7 @@ import { isGo } from '../host-for.ts';
 import type { Bundle } from '../vm-host.ts';
 import type { ChildPool } from './child-pool.ts';
 import { BrokenChannel } from './frames.ts';
-import type { Death } from './nodes-died.ts';
+import { type Death, describeDeath } from './nodes-died.ts';
 import { REQUEST } from './request.ts';
 
 /** The error of code that failed while its module was loaded. */
@@ -25,24 +25,11 @@ export async function checkBundles(pool: ChildPool, bundles: ReadonlyMap<string,
     } catch (error) {
       if (!(error instanceof BrokenChannel)) throw error;
       const death = await child.death(error);
-      return [...errors, { entry, message: inWords(death), stack: '', death }];
+      return [...errors, { entry, message: describeDeath(death, 'its top level'), stack: '', death }];
     }
   }
   // The check runs no code of a Go program.
   if ([...bundles.values()].every(isGo)) pool.putBackUnused(child);
   else child.close();
   return errors;
-}
-
-function inWords(death: Death): string {
-  switch (death.kind) {
-    case 'stuck':
-      return `its top level did not return within ${death.stepCpuMs / 1000} s`;
-    case 'out-of-memory':
-      return 'it used up its memory';
-    case 'out-of-cpu-time':
-      return `it used more than ${death.cpuS} s of CPU time`;
-    case 'ended':
-      return death.description;
-  }
 }

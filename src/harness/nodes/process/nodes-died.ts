@@ -13,6 +13,20 @@ export type Death =
   | { kind: 'out-of-cpu-time'; cpuS: number; isOfSimulator?: true }
   | { kind: 'ended'; cause: (typeof END_CAUSES)[number]; description: string };
 
+/** The end of a process that ran a module, as a clause. @param running the part of the module that was running. */
+export function describeDeath(death: Death, running: string): string {
+  switch (death.kind) {
+    case 'stuck':
+      return `${running} did not return within ${death.stepCpuMs / 1000} s`;
+    case 'out-of-memory':
+      return 'it ran out of memory';
+    case 'out-of-cpu-time':
+      return `it used more than ${death.cpuS} s of CPU time`;
+    case 'ended':
+      return death.description;
+  }
+}
+
 /** The process with the nodes has died, by the submission's doing. */
 export class NodesDied extends Error {
   override name = 'NodesDied';
