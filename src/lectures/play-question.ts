@@ -44,9 +44,10 @@ export async function playQuestion(
 }
 
 /** Finds what switches a question's rule off. Questions may name a planted bug of their own system only. */
-export function ruleOffOf({ id, system, ruleOff }: Question, bugs: readonly SystemBug[]): RuleOff {
-  if (typeof ruleOff !== 'string') return ruleOff;
-  const bug = bugs.find((each) => each.id === ruleOff && each.system === system.id);
-  if (bug === undefined) throw new Error(`question ${id}: ${system.id} has no planted bug ${ruleOff}`);
+export function ruleOffOf(question: Question, bugs: readonly SystemBug[]): RuleOff {
+  if (!('plantedBug' in question)) return question;
+  const { id, system, plantedBug } = question;
+  const bug = bugs.find((each) => each.id === plantedBug && each.system === system.id);
+  if (bug === undefined) throw new Error(`question ${id}: ${system.id} has no planted bug ${plantedBug}`);
   return bug;
 }

@@ -23,8 +23,18 @@ export function inFile(file: string, ...changes: Omit<SourcePatch, 'file'>[]): S
 /** Matches a line such as `S1 → S2: vote (late) ⇒ term 2`. */
 export type StepPattern = string | RegExp;
 
+interface Setting {
+  system: LectureSystem;
+  topology: Topology;
+}
+
 /** A question of a lecture that runs: a schedule on a system, and the answer that it must give. */
-export interface Question {
+export type Question = Script & Setting & DecidingRule;
+
+/** The rule is switched off by a planted bug of the system, or by a change that only this question knows. */
+type DecidingRule = { plantedBug: string } | RuleOff;
+
+interface Script {
   /** Unique within the lecture's subject. */
   id: string;
   /** The lecture's question in plain words. */
@@ -36,14 +46,10 @@ export interface Question {
    * {@link anomaly} first, and the {@link answer} is what the real system does.
    */
   whatIf?: true;
-  system: LectureSystem;
-  topology: Topology;
   /** Plays the schedule and says in a few words what was seen. */
   play(stage: Stage): Promise<string>;
   /** The outcome with the rule. */
   answer: string;
-  /** The switch of the deciding rule: the id of a planted bug of the system, or a change that only this question knows. */
-  ruleOff: string | RuleOff;
   /** The outcome without the rule. */
   anomaly: string;
   /**
@@ -53,10 +59,8 @@ export interface Question {
   decidedBy?: readonly [withRule: StepPattern, withoutRule: StepPattern];
 }
 
-type Setting = Pick<Question, 'system' | 'topology'>;
-
 /** Questions about one system on one topology, unless they name others. */
-export function askedAbout(usual: Setting, all: (Omit<Question, keyof Setting> & Partial<Setting>)[]): Question[] {
+export function askedAbout(usual: Setting, all: (Script & Partial<Setting> & DecidingRule)[]): Question[] {
   return all.map((question) => ({ ...usual, ...question }));
 }
 

@@ -40,14 +40,12 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
       return (await thief.waitsFor(payment, 1)) ? 'yes: the coin is stolen' : 'nothing happens';
     },
     answer: 'no: the owner of a coin has not signed',
-    ruleOff: {
-      rule: 'a payment must be signed with the private key for the public key in the previous transaction (lecture 19, validation checks)',
-      bug: 'Peers do not check who has signed.',
-      patches: inFile('bitcoin/check-transaction.ts', {
-        find: "if (!isSignedBy(digest, signature, owner)) throw new Rejected('the owner of a coin has not signed');",
-        replace: 'isSignedBy(digest, signature, owner);',
-      }),
-    },
+    rule: 'a payment must be signed with the private key for the public key in the previous transaction (lecture 19, validation checks)',
+    bug: 'Peers do not check who has signed.',
+    patches: inFile('bitcoin/check-transaction.ts', {
+      find: "if (!isSignedBy(digest, signature, owner)) throw new Rejected('the owner of a coin has not signed');",
+      replace: 'isSignedBy(digest, signature, owner);',
+    }),
     anomaly: 'yes: the coin is stolen',
     decidedBy: ['Q sends', 'Q sends'],
   },
@@ -65,7 +63,7 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
       return known(['nobody', 'only one of Z and Q', 'both, for one coin'][paid], `word for ${paid} of two people`);
     },
     answer: 'only one of Z and Q',
-    ruleOff: 'B01',
+    plantedBug: 'B01',
     anomaly: 'both, for one coin',
     decidedBy: ['Q checks', 'Q checks'],
   },
@@ -88,14 +86,12 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
       return isAgreed ? 'the one with more work, for everybody' : 'both, forever';
     },
     answer: 'the one with more work, for everybody',
-    ruleOff: {
-      rule: 'peers switch to the longest fork once they see it (lecture 19, how is a fork resolved?)',
-      bug: 'Peers stay on their own branch.',
-      patches: inFile('bitcoin/blockchain.ts', {
-        find: 'if (link.work <= this.tip.work) return;',
-        replace: 'if (link.parent !== this.tip) return;',
-      }),
-    },
+    rule: 'peers switch to the longest fork once they see it (lecture 19, how is a fork resolved?)',
+    bug: 'Peers stay on their own branch.',
+    patches: inFile('bitcoin/blockchain.ts', {
+      find: 'if (link.work <= this.tip.work) return;',
+      replace: 'if (link.parent !== this.tip) return;',
+    }),
     anomaly: 'both, forever',
     decidedBy: ['the minority has', 'the minority stays'],
   },
@@ -116,14 +112,12 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
       return (await z.isPaid(payment)) ? 'yes: the payment is in the chain again' : 'no: the payment is forgotten';
     },
     answer: 'yes: the payment is in the chain again',
-    ruleOff: {
-      rule: 'peers put the transactions of an abandoned fork back into their list for the next block (beyond lecture 19, how is a fork resolved?)',
-      bug: 'A peer forgets the transactions of the blocks that it leaves.',
-      patches: inFile('bitcoin/blockchain.ts', {
-        find: 'this.mempool.rebase(abandoned.flat());',
-        replace: 'this.mempool.rebase([]);',
-      }),
-    },
+    rule: 'peers put the transactions of an abandoned fork back into their list for the next block (beyond lecture 19, how is a fork resolved?)',
+    bug: 'A peer forgets the transactions of the blocks that it leaves.',
+    patches: inFile('bitcoin/blockchain.ts', {
+      find: 'this.mempool.rebase(abandoned.flat());',
+      replace: 'this.mempool.rebase([]);',
+    }),
     anomaly: 'no: the payment is forgotten',
     decidedBy: ['Z checks', 'Z checks'],
   },
@@ -151,11 +145,9 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
       return (await z.isPaid(toZ)) ? 'no, Z is paid' : 'yes: the payment that Z saw in a block is gone';
     },
     answer: 'no, Z still waits',
-    ruleOff: {
-      rule: 'Z waits for several more blocks, because another fork may overtake the one with Y→Z (lecture 19, double spending)',
-      bug: 'Z hands over the hamburger when Y→Z is in a block.',
-      playedOn: peopleWith({ confirmations: 1 }),
-    },
+    rule: 'Z waits for several more blocks, because another fork may overtake the one with Y→Z (lecture 19, double spending)',
+    bug: 'Z hands over the hamburger when Y→Z is in a block.',
+    playedOn: peopleWith({ confirmations: 1 }),
     anomaly: 'yes: the payment that Z saw in a block is gone',
     decidedBy: ['Z has not shipped', 'Z has shipped'],
   },
@@ -174,11 +166,9 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
       return (await Promise.all(shown)).join(', ');
     },
     answer: '6 at 10 %, 13 at 20 %, 32 at 30 %, 133 at 40 %',
-    ruleOff: {
-      rule: 'mining has a high variance (lecture 19), and a slow hour of the honest miners helps the attacker; the paper’s table leaves that out',
-      bug: 'Z takes the table of the paper’s section 11, in which honest blocks take exactly ten minutes each.',
-      patches: inFile('bitcoin/light-client.ts', { find: ', exactSuccess)', replace: ')' }),
-    },
+    rule: 'mining has a high variance (lecture 19), and a slow hour of the honest miners helps the attacker; the paper’s table leaves that out',
+    bug: 'Z takes the table of the paper’s section 11, in which honest blocks take exactly ten minutes each.',
+    patches: inFile('bitcoin/light-client.ts', { find: ', exactSuccess)', replace: ')' }),
     anomaly: '5 at 10 %, 11 at 20 %, 24 at 30 %, 89 at 40 %',
   },
 
@@ -204,14 +194,12 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
       return 'no: for the newcomer, Y still has the coin';
     },
     answer: 'yes: the block is not what its hash says',
-    ruleOff: {
-      rule: 'a block’s hash covers its transactions, and the next block names that hash (lecture 19, can an attacker modify a block in the middle?)',
-      bug: 'Peers do not compare the transactions with the hash in the header.',
-      patches: inFile('bitcoin/blockchain.ts', {
-        find: "if (rootOf(block.transactions) !== block.header.root) throw new Rejected('the block is not what its hash says');",
-        replace: '',
-      }),
-    },
+    rule: 'a block’s hash covers its transactions, and the next block names that hash (lecture 19, can an attacker modify a block in the middle?)',
+    bug: 'Peers do not compare the transactions with the hash in the header.',
+    patches: inFile('bitcoin/blockchain.ts', {
+      find: "if (rootOf(block.transactions) !== block.header.root) throw new Rejected('the block is not what its hash says');",
+      replace: '',
+    }),
     anomaly: 'no: for the newcomer, Y still has the coin',
     decidedBy: ['the block without', 'the block without'],
   },
@@ -233,14 +221,12 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
       return refusal === null ? 'yes: the block counts like any other' : `no: ${refusal}`;
     },
     answer: 'no: the block’s hash proves no work',
-    ruleOff: {
-      rule: 'hash(block) has enough leading zeros, which proves the work (lecture 19, validation checks)',
-      bug: 'Peers do not look at a block’s hash.',
-      patches: inFile('bitcoin/chain-peer.ts', {
-        find: "if (!(await this.#work.isProof(block.header))) throw new Rejected('the block’s hash proves no work');",
-        replace: '',
-      }),
-    },
+    rule: 'hash(block) has enough leading zeros, which proves the work (lecture 19, validation checks)',
+    bug: 'Peers do not look at a block’s hash.',
+    patches: inFile('bitcoin/chain-peer.ts', {
+      find: "if (!(await this.#work.isProof(block.header))) throw new Rejected('the block’s hash proves no work');",
+      replace: '',
+    }),
     anomaly: 'yes: the block counts like any other',
     decidedBy: ['made-up nonce', 'made-up nonce'],
   },
@@ -262,11 +248,9 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
         : 'yes: Z has shipped, and Y has the coin again';
     },
     answer: 'no: the honest chain grows faster',
-    ruleOff: {
-      rule: 'most of the CPU power is honest: it must mine faster than an attacker, who starts behind (lecture 19)',
-      bug: 'The accomplice has three quarters of all CPU power, not a tenth.',
-      playedOn: peopleWith({ attackerShare: 0.75 }),
-    },
+    rule: 'most of the CPU power is honest: it must mine faster than an attacker, who starts behind (lecture 19)',
+    bug: 'The accomplice has three quarters of all CPU power, not a tenth.',
+    playedOn: peopleWith({ attackerShare: 0.75 }),
     anomaly: 'yes: Z has shipped, and Y has the coin again',
     decidedBy: ['Z checks', 'Z checks'],
   },
@@ -282,14 +266,12 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
         : 'no: the others refuse the block';
     },
     answer: 'no: the others refuse the block',
-    ruleOff: {
-      rule: 'all transactions of a new block are valid, also the one that pays its miner (lecture 19, validation checks)',
-      bug: 'Peers do not look at the reward.',
-      patches: inFile('bitcoin/ledger.ts', {
-        find: "if (sumOf(reward.outputs) > most) throw new Rejected('the miner takes more than the reward and the fees');",
-        replace: 'void most;',
-      }),
-    },
+    rule: 'all transactions of a new block are valid, also the one that pays its miner (lecture 19, validation checks)',
+    bug: 'Peers do not look at the reward.',
+    patches: inFile('bitcoin/ledger.ts', {
+      find: "if (sumOf(reward.outputs) > most) throw new Rejected('the miner takes more than the reward and the fees');",
+      replace: 'void most;',
+    }),
     anomaly: 'yes, out of nothing',
     decidedBy: ['twice the reward', 'twice the reward'],
   },
@@ -312,11 +294,9 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
         : 'many blocks are found in vain, and forks are common';
     },
     answer: 'nearly all blocks stay in the chain',
-    ruleOff: {
-      rule: 'a block reaches all peers long before the next one is found (lecture 19: could 10 minutes be made much shorter?)',
-      bug: 'A block is found every second, and takes a good part of that to reach the other regions.',
-      playedOn: peopleWith({ blockIntervalMs: 1_000 }),
-    },
+    rule: 'a block reaches all peers long before the next one is found (lecture 19: could 10 minutes be made much shorter?)',
+    bug: 'A block is found every second, and takes a good part of that to reach the other regions.',
+    playedOn: peopleWith({ blockIntervalMs: 1_000 }),
     anomaly: 'many blocks are found in vain, and forks are common',
     decidedBy: ['in vain', 'in vain'],
   },
@@ -343,14 +323,12 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
       return found < 50 ? 'no: the rate soon falls again' : 'yes: a block every few minutes';
     },
     answer: 'no: the rate soon falls again',
-    ruleOff: {
-      rule: 'the difficulty follows the time that the last blocks took (lecture 19: if lots of miners join)',
-      bug: 'The difficulty stays what it was after the first blocks.',
-      patches: inFile('bitcoin/check-header.ts', {
-        find: 'if (height % retargetBlocks !== 0) return target;',
-        replace: 'if (height % retargetBlocks !== 0 || height > 30) return target;',
-      }),
-    },
+    rule: 'the difficulty follows the time that the last blocks took (lecture 19: if lots of miners join)',
+    bug: 'The difficulty stays what it was after the first blocks.',
+    patches: inFile('bitcoin/check-header.ts', {
+      find: 'if (height % retargetBlocks !== 0) return target;',
+      replace: 'if (height % retargetBlocks !== 0 || height > 30) return target;',
+    }),
     anomaly: 'yes: a block every few minutes',
     decidedBy: ['next 200 minutes', 'next 200 minutes'],
   },
@@ -371,14 +349,12 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
       return !isBelieved ? 'no: the proof leads to another hash' : 'yes, and ships for nothing';
     },
     answer: 'no: the proof leads to another hash',
-    ruleOff: {
-      rule: 'hashes lead from a transaction to the Merkle root in the block’s header (lecture 19: block headers vs txn data)',
-      bug: 'The phone does not follow the proof to the root.',
-      patches: inFile('bitcoin/light-client.ts', {
-        find: 'if (rootOfProof(id, place, neighbours) !== link.block.header.root) return 0;',
-        replace: 'void [id, place, neighbours, rootOfProof];',
-      }),
-    },
+    rule: 'hashes lead from a transaction to the Merkle root in the block’s header (lecture 19: block headers vs txn data)',
+    bug: 'The phone does not follow the proof to the root.',
+    patches: inFile('bitcoin/light-client.ts', {
+      find: 'if (rootOfProof(id, place, neighbours) !== link.block.header.root) return 0;',
+      replace: 'void [id, place, neighbours, rootOfProof];',
+    }),
     anomaly: 'yes, and ships for nothing',
     decidedBy: ['Z rejects', 'Z accepts'],
   },
@@ -400,14 +376,12 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
       return (await z.isPaid(toZ)) ? 'yes: Z ships, and is not paid' : 'no: the good peer knows a chain with more work';
     },
     answer: 'no: the good peer knows a chain with more work',
-    ruleOff: {
-      rule: 'only the longest chain counts, and one good peer is enough to hear of it (lecture 19: one good peer and many colluding bad peers)',
-      bug: 'The phone believes in any block with enough work, in whatever chain.',
-      patches: inFile('bitcoin/light-client.ts', {
-        find: 'if (link === undefined || ancestorAt(this.#tip, link.height) !== link) return 0;',
-        replace: 'if (link === undefined || ancestorAt(link, 0) === undefined) return 0;',
-      }),
-    },
+    rule: 'only the longest chain counts, and one good peer is enough to hear of it (lecture 19: one good peer and many colluding bad peers)',
+    bug: 'The phone believes in any block with enough work, in whatever chain.',
+    patches: inFile('bitcoin/light-client.ts', {
+      find: 'if (link === undefined || ancestorAt(this.#tip, link.height) !== link) return 0;',
+      replace: 'if (link === undefined || ancestorAt(link, 0) === undefined) return 0;',
+    }),
     anomaly: 'yes: Z ships, and is not paid',
     decidedBy: ['Z checks', 'Z checks'],
   },

@@ -26,16 +26,14 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
       return dispute === undefined ? `no: all say ${atFirst} at first, and then ${atLast}` : `yes: they say ${dispute}`;
     },
     answer: 'no: all say nobody at first, and then alice',
-    ruleOff: {
-      rule: 'everyone agrees on the order of Bitcoin’s blocks, and the first record in the chain counts (lecture 20)',
-      bug: 'A name server goes by the records that it has heard of, in the order in which it heard of them.',
-      patches: inFile('blockstack/name-server.ts', {
-        find: 'this.#tableAt(confirmed).names',
-        replace: `this.#tableAt(tip)
+    rule: 'everyone agrees on the order of Bitcoin’s blocks, and the first record in the chain counts (lecture 20)',
+    bug: 'A name server goes by the records that it has heard of, in the order in which it heard of them.',
+    patches: inFile('blockstack/name-server.ts', {
+      find: 'this.#tableAt(confirmed).names',
+      replace: `this.#tableAt(tip)
           .after({ header: tip.block.header, transactions: this.peer.chain.mempool.ids.map((id) => this.peer.chain.mempool.get(id)!) }, tip.height + 1)
           .names`,
-      }),
-    },
+    }),
     anomaly: 'yes: they say alice or bob or nobody',
     decidedBy: ['nobody, nobody, nobody', 'alice, bob, nobody'],
   },
@@ -49,7 +47,7 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
       return `the name belongs to ${await ownersOf(stage, 'rtm')}`;
     },
     answer: 'the name belongs to alice',
-    ruleOff: 'BS01',
+    plantedBug: 'BS01',
     anomaly: 'the name belongs to mallory',
     decidedBy: ['Mallory: register(rtm) →', 'Mallory: register(rtm) →'],
   },
@@ -67,11 +65,9 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
       return `the name belongs to ${await ownersOf(stage, 'rtm')}`;
     },
     answer: 'the name belongs to alice',
-    ruleOff: {
-      rule: 'a registration needs a preorder in an earlier block, which has only a hash of the name (lecture 20, why two transactions?)',
-      bug: 'The preorder may be in the same block.',
-      patches: inFile('blockstack/names.ts', { find: 'if (preorder.height === height) return;', replace: '' }),
-    },
+    rule: 'a registration needs a preorder in an earlier block, which has only a hash of the name (lecture 20, why two transactions?)',
+    bug: 'The preorder may be in the same block.',
+    patches: inFile('blockstack/names.ts', { find: 'if (preorder.height === height) return;', replace: '' }),
     anomaly: 'the name belongs to mallory',
   },
 
@@ -93,14 +89,12 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
       return `the name belongs to ${await ownersOf(stage, 'rtm')}`;
     },
     answer: 'the name belongs to alice',
-    ruleOff: {
-      rule: 'the hash in a preorder covers the key of its author (Blockstack’s wire format; lecture 20 has only the name)',
-      bug: 'The hash covers only the name and its salt.',
-      patches: inFile('blockstack/names.ts', {
-        find: 'hashOf([name, salt, author])',
-        replace: 'hashOf([name, salt, author.slice(66)])',
-      }),
-    },
+    rule: 'the hash in a preorder covers the key of its author (Blockstack’s wire format; lecture 20 has only the name)',
+    bug: 'The hash covers only the name and its salt.',
+    patches: inFile('blockstack/names.ts', {
+      find: 'hashOf([name, salt, author])',
+      replace: 'hashOf([name, salt, author.slice(66)])',
+    }),
     anomaly: 'the name belongs to mallory',
   },
 
@@ -117,14 +111,12 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
       return guess === null ? 'no: none of her guesses fits' : `yes: the hash of “${guess}” fits`;
     },
     answer: 'no: none of her guesses fits',
-    ruleOff: {
-      rule: 'names are easily guessed, so the hash in a preorder covers a secret, too (stricter than lecture 20)',
-      bug: 'The hash covers no secret.',
-      patches: inFile('blockstack/user.ts', {
-        find: 'return hashOf([this.#runtime.options.seed, name]);',
-        replace: 'return name.slice(name.length);',
-      }),
-    },
+    rule: 'names are easily guessed, so the hash in a preorder covers a secret, too (stricter than lecture 20)',
+    bug: 'The hash covers no secret.',
+    patches: inFile('blockstack/user.ts', {
+      find: 'return hashOf([this.#runtime.options.seed, name]);',
+      replace: 'return name.slice(name.length);',
+    }),
     anomaly: 'yes: the hash of “rtm” fits',
   },
 
@@ -140,11 +132,9 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
       return `she gets ${await owners.filter((owner) => owner === 'mallory').length} of the five names`;
     },
     answer: 'she gets 0 of the five names',
-    ruleOff: {
-      rule: 'BNS servers enforce payments to the burn address (lecture 20, why require payment to register a name?)',
-      bug: 'Names are free.',
-      patches: inFile('blockstack/names.ts', { find: 'preorder.burnt < priceOf(name)', replace: 'preorder.burnt < 0' }),
-    },
+    rule: 'BNS servers enforce payments to the burn address (lecture 20, why require payment to register a name?)',
+    bug: 'Names are free.',
+    patches: inFile('blockstack/names.ts', { find: 'preorder.burnt < priceOf(name)', replace: 'preorder.burnt < 0' }),
     anomaly: 'she gets 5 of the five names',
   },
 
@@ -160,7 +150,7 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
       return `the name belongs to ${await ownersOf(stage, 'rtm')}`;
     },
     answer: 'the name belongs to alice',
-    ruleOff: SIGNER_NOT_CHECKED,
+    ...SIGNER_NOT_CHECKED,
     anomaly: 'the name belongs to mallory',
   },
 
@@ -177,7 +167,7 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
       return `the name belongs to ${await ownersOf(stage, 'rtm')}`;
     },
     answer: 'the name belongs to bob',
-    ruleOff: SIGNER_NOT_CHECKED,
+    ...SIGNER_NOT_CHECKED,
     anomaly: 'the name belongs to mallory',
   },
 
@@ -197,14 +187,12 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
         : 'yes: the name works again';
     },
     answer: 'no: the name has ended',
-    ruleOff: {
-      rule: 'a revoked name stays revoked, whoever has its key (Blockstack’s wire format; lecture 20, what if I suspect loss?)',
-      bug: 'The owner of a revoked name can point it to a zone file again.',
-      patches: inFile('blockstack/names.ts', {
-        find: 'if (current?.owner !== author || current.zone === null) return;',
-        replace: 'if (current?.owner !== author) return;',
-      }),
-    },
+    rule: 'a revoked name stays revoked, whoever has its key (Blockstack’s wire format; lecture 20, what if I suspect loss?)',
+    bug: 'The owner of a revoked name can point it to a zone file again.',
+    patches: inFile('blockstack/names.ts', {
+      find: 'if (current?.owner !== author || current.zone === null) return;',
+      replace: 'if (current?.owner !== author) return;',
+    }),
     anomaly: 'yes: the name works again',
   },
 
@@ -222,14 +210,12 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
       return `the name servers say ${await ownersOf(stage, 'rtm')}`;
     },
     answer: 'the name servers say alice',
-    ruleOff: {
-      rule: 'name servers enforce rules on the chain that counts; records of an abandoned fork do not count (lectures 19 and 20)',
-      bug: 'A name server does not take back the records of an abandoned fork.',
-      patches: inFile('blockstack/name-server.ts', {
-        find: "this.#tables.get(at?.hash ?? '')",
-        replace: '[...this.#tables.values()].at(-1)',
-      }),
-    },
+    rule: 'name servers enforce rules on the chain that counts; records of an abandoned fork do not count (lectures 19 and 20)',
+    bug: 'A name server does not take back the records of an abandoned fork.',
+    patches: inFile('blockstack/name-server.ts', {
+      find: "this.#tables.get(at?.hash ?? '')",
+      replace: '[...this.#tables.values()].at(-1)',
+    }),
     anomaly: 'the name servers say alice or mallory',
     decidedBy: ['alice, alice, alice', 'alice, alice, mallory'],
   },
@@ -245,11 +231,9 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
       return `Alice reads “${await ask<string>(stage, 'alice', 'read', 'bob', 'todo', 'list')}”`;
     },
     answer: 'Alice reads “buy milk”',
-    ruleOff: {
-      rule: 'you need to use a name server that you trust; maybe run it yourself (lecture 20)',
-      bug: 'Alice uses Mallory’s name server.',
-      playedOn: allTrustMallory,
-    },
+    rule: 'you need to use a name server that you trust; maybe run it yourself (lecture 20)',
+    bug: 'Alice uses Mallory’s name server.',
+    playedOn: allTrustMallory,
     anomaly: 'Alice reads “send money to Mallory”',
   },
 
@@ -269,14 +253,12 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
         : `yes: she reads the old “${found}”`;
     },
     answer: 'no, it is refused: Atlas gives a zone file that does not have the hash in the chain',
-    ruleOff: {
-      rule: 'nobody has to trust Atlas, because the hash of the zone file is in the chain (lecture 20)',
-      bug: 'The reader does not check the hash.',
-      patches: inFile('blockstack/reader.ts', {
-        find: 'else if (hashOf(text) === hash) return text;',
-        replace: 'else if (hashOf(text)) return text;',
-      }),
-    },
+    rule: 'nobody has to trust Atlas, because the hash of the zone file is in the chain (lecture 20)',
+    bug: 'The reader does not check the hash.',
+    patches: inFile('blockstack/reader.ts', {
+      find: 'else if (hashOf(text) === hash) return text;',
+      replace: 'else if (hashOf(text)) return text;',
+    }),
     anomaly: 'yes: she reads the old “buy milk”',
     decidedBy: ['refused', 'get profile.json'],
   },
@@ -298,14 +280,12 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
         : `yes: she reads “${found}”`;
     },
     answer: 'no, it is refused: Gaia gives a list that its owner has not signed',
-    ruleOff: {
-      rule: 'files are verified with the public keys from the user’s profile, and the profile with the key in the chain (lecture 20)',
-      bug: 'The reader does not verify files.',
-      patches: inFile('blockstack/reader.ts', {
-        find: 'if (!isFileOf(file, path, locker))',
-        replace: 'if (isFileOf(file, path, locker) === null)',
-      }),
-    },
+    rule: 'files are verified with the public keys from the user’s profile, and the profile with the key in the chain (lecture 20)',
+    bug: 'The reader does not verify files.',
+    patches: inFile('blockstack/reader.ts', {
+      find: 'if (!isFileOf(file, path, locker))',
+      replace: 'if (isFileOf(file, path, locker) === null)',
+    }),
     anomaly: 'yes: she reads “send money to Mallory”',
     decidedBy: ['refused', '→ send money'],
   },
@@ -320,14 +300,12 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
       return `Alice reads “${await ask<string>(stage, 'alice', 'read', 'bob', 'todo', 'list')}”`;
     },
     answer: 'Alice reads “buy milk”',
-    ruleOff: {
-      rule: 'every application has a private key of its own, and so data of its own (lecture 20, private key handling)',
-      bug: 'All applications get the same key.',
-      patches: inFile('blockstack/user.ts', {
-        find: '[this.#runtime.options.seed, app].join()',
-        replace: '[this.#runtime.options.seed].join()',
-      }),
-    },
+    rule: 'every application has a private key of its own, and so data of its own (lecture 20, private key handling)',
+    bug: 'All applications get the same key.',
+    patches: inFile('blockstack/user.ts', {
+      find: '[this.#runtime.options.seed, app].join()',
+      replace: '[this.#runtime.options.seed].join()',
+    }),
     anomaly: 'Alice reads “buy more games”',
     decidedBy: [/intrude.* →/, /intrude.* →/],
   },

@@ -28,11 +28,9 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
       return price === 100 ? 'no: the price is still 100' : `yes: the price is ${price}`;
     },
     answer: 'no: the price is still 100',
-    ruleOff: {
-      rule: 'the code at an address stays what it is (lecture 21: code is law)',
-      bug: 'The contract runs code at an address in its storage, which its owner changes (lecture 21: “indirect branch”).',
-      playedOn: peopleWith({ instead: { PriceList: 'UpgradeablePriceList' } }),
-    },
+    rule: 'the code at an address stays what it is (lecture 21: code is law)',
+    bug: 'The contract runs code at an address in its storage, which its owner changes (lecture 21: “indirect branch”).',
+    playedOn: peopleWith({ instead: { PriceList: 'UpgradeablePriceList' } }),
     anomaly: 'yes: the price is 500',
     decidedBy: [/upgrade.* →/, /upgrade.* →/],
   },
@@ -52,18 +50,16 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
       return new Set(roots).size === 1 ? 'yes, to the last bit' : 'no: each miner is alone with its chain';
     },
     answer: 'yes, to the last bit',
-    ruleOff: {
-      rule: 'contracts are deterministic: they see the time of the block, and not the clock of the node (lecture 21, limitations)',
-      bug: 'The EVM tells contracts the time by the clock of the node, and clocks differ.',
-      patches: inFile(
-        'ethereum/apply-transaction.ts',
-        { find: 'BigInt(Math.floor(timeMs / 1_000))', replace: 'BigInt(Math.floor(timeMs / 1_000) + CLOCK_ERROR_S)' },
-        {
-          find: 'function headerFor(',
-          replace: 'const CLOCK_ERROR_S = Math.floor(Math.random() * 1_000);\nfunction headerFor(',
-        },
-      ),
-    },
+    rule: 'contracts are deterministic: they see the time of the block, and not the clock of the node (lecture 21, limitations)',
+    bug: 'The EVM tells contracts the time by the clock of the node, and clocks differ.',
+    patches: inFile(
+      'ethereum/apply-transaction.ts',
+      { find: 'BigInt(Math.floor(timeMs / 1_000))', replace: 'BigInt(Math.floor(timeMs / 1_000) + CLOCK_ERROR_S)' },
+      {
+        find: 'function headerFor(',
+        replace: 'const CLOCK_ERROR_S = Math.floor(Math.random() * 1_000);\nfunction headerFor(',
+      },
+    ),
     anomaly: 'no: each miner is alone with its chain',
     decidedBy: ['hashes of', 'hashes of'],
   },
@@ -79,14 +75,12 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
       return `${before - 500 - (await y.balance())} wei`;
     },
     answer: '21000 wei',
-    ruleOff: {
-      rule: 'leftover gas is refunded (lecture 21)',
-      bug: 'The sender does not get back what the transaction has not used.',
-      patches: inFile('ethereum/apply-transaction.ts', {
-        find: 'await state.pay(from, (gasLimit - receipt.gasUsed) * gasPrice);',
-        replace: '',
-      }),
-    },
+    rule: 'leftover gas is refunded (lecture 21)',
+    bug: 'The sender does not get back what the transaction has not used.',
+    patches: inFile('ethereum/apply-transaction.ts', {
+      find: 'await state.pay(from, (gasLimit - receipt.gasUsed) * gasPrice);',
+      replace: '',
+    }),
     anomaly: '1000000 wei',
   },
 
@@ -101,15 +95,13 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
       return `${before - (await q.balance())} wei (${error})`;
     },
     answer: '100000 wei (out of gas)',
-    ruleOff: {
-      rule: 'gas is paid for what was computed, also when the transaction is aborted (lecture 21: Turing-complete, hence gas)',
-      bug: 'An aborted transaction costs nothing.',
-      patches: inFile('ethereum/apply-transaction.ts', {
-        find: 'const receipt = await runMessage(machine, { ...transaction, from });',
-        replace:
-          'const ran = await runMessage(machine, { ...transaction, from });\nconst receipt = { ...ran, gasUsed: ran.error === null ? ran.gasUsed : 0 };',
-      }),
-    },
+    rule: 'gas is paid for what was computed, also when the transaction is aborted (lecture 21: Turing-complete, hence gas)',
+    bug: 'An aborted transaction costs nothing.',
+    patches: inFile('ethereum/apply-transaction.ts', {
+      find: 'const receipt = await runMessage(machine, { ...transaction, from });',
+      replace:
+        'const ran = await runMessage(machine, { ...transaction, from });\nconst receipt = { ...ran, gasUsed: ran.error === null ? ran.gasUsed : 0 };',
+    }),
     anomaly: '0 wei (out of gas)',
   },
 
@@ -123,15 +115,13 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
       return `${await paidOf(y, holders)} of three (${error})`;
     },
     answer: '0 of three (out of gas)',
-    ruleOff: {
-      rule: 'a transaction that runs out of gas is aborted, and all that it has written is undone (lecture 21)',
-      bug: 'The EVM stops, and leaves the state as it is.',
-      patches: inFile('ethereum/world-state.ts', {
-        find: 'return createEVM({ common: COMMON, stateManager: this.accounts, blockchain });',
-        replace:
-          'return createEVM({ common: COMMON, stateManager: this.accounts, blockchain }).then((evm) => { evm.journal.revert = () => evm.journal.commit(); return evm; });',
-      }),
-    },
+    rule: 'a transaction that runs out of gas is aborted, and all that it has written is undone (lecture 21)',
+    bug: 'The EVM stops, and leaves the state as it is.',
+    patches: inFile('ethereum/world-state.ts', {
+      find: 'return createEVM({ common: COMMON, stateManager: this.accounts, blockchain });',
+      replace:
+        'return createEVM({ common: COMMON, stateManager: this.accounts, blockchain }).then((evm) => { evm.journal.revert = () => evm.journal.commit(); return evm; });',
+    }),
     anomaly: '2 of three (out of gas)',
   },
 
@@ -145,11 +135,9 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
       return `${await paidOf(y, holders)} of three (${error ?? 'all went well'})`;
     },
     answer: '0 of three (division by zero)',
-    ruleOff: {
-      rule: 'an error in a called contract bubbles up, and the whole transaction is aborted (lecture 21)',
-      bug: 'The contract makes a low-level call, and does not check whether it succeeded.',
-      playedOn: peopleWith({ instead: { Dividends: 'BlindDividends' } }),
-    },
+    rule: 'an error in a called contract bubbles up, and the whole transaction is aborted (lecture 21)',
+    bug: 'The contract makes a low-level call, and does not check whether it succeeded.',
+    playedOn: peopleWith({ instead: { Dividends: 'BlindDividends' } }),
     anomaly: '2 of three (all went well)',
   },
 
@@ -165,11 +153,9 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
       return paid === 2 ? 'yes: the other two are paid' : `no: ${paid} are paid`;
     },
     answer: 'yes: the other two are paid',
-    ruleOff: {
-      rule: 'with try/catch, only the changes of the failing contract are undone (lecture 21)',
-      bug: 'The contract does not catch the error.',
-      playedOn: people,
-    },
+    rule: 'with try/catch, only the changes of the failing contract are undone (lecture 21)',
+    bug: 'The contract does not catch the error.',
+    playedOn: people,
     anomaly: 'no: 0 are paid',
   },
 
@@ -184,11 +170,9 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
       return error === null ? `yes, ${await paidOf(y, holders)} of three` : `no: ${error}`;
     },
     answer: 'yes, 2 of three',
-    ruleOff: {
-      rule: 'a call may have a gas limit of its own (lecture 21)',
-      bug: 'The contract gives the shareholder all gas, and has too little left to go on.',
-      playedOn: peopleWith({ instead: { Dividends: 'PatientDividends' } }),
-    },
+    rule: 'a call may have a gas limit of its own (lecture 21)',
+    bug: 'The contract gives the shareholder all gas, and has too little left to go on.',
+    playedOn: peopleWith({ instead: { Dividends: 'PatientDividends' } }),
     anomaly: 'no: out of gas',
   },
 
@@ -203,11 +187,9 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
       return tokens === '0' ? 'still none' : `a number with ${tokens.length} digits`;
     },
     answer: 'still none',
-    ruleOff: {
-      rule: 'a number that would be below zero aborts the transaction (Solidity since 0.8)',
-      bug: 'The contract computes without that check, as all contracts did before.',
-      playedOn: peopleWith({ instead: { Token: 'TokenUnchecked' } }),
-    },
+    rule: 'a number that would be below zero aborts the transaction (Solidity since 0.8)',
+    bug: 'The contract computes without that check, as all contracts did before.',
+    playedOn: peopleWith({ instead: { Token: 'TokenUnchecked' } }),
     anomaly: 'a number with 78 digits',
     decidedBy: [/transfer.* →/, /transfer.* →/],
   },
@@ -230,11 +212,9 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
       return `${await q.reads(token, 'balanceOf', to)} tokens`;
     },
     answer: '100 tokens',
-    ruleOff: {
-      rule: 'transactions are public before they run, so a change names the value that it expects (lecture 21, front-running; EIP-20, approve)',
-      bug: 'The new allowance replaces the old one, even if that has been used.',
-      playedOn: peopleWith({ instead: { Token: 'TokenWithRace' } }),
-    },
+    rule: 'transactions are public before they run, so a change names the value that it expects (lecture 21, front-running; EIP-20, approve)',
+    bug: 'The new allowance replaces the old one, even if that has been used.',
+    playedOn: peopleWith({ instead: { Token: 'TokenWithRace' } }),
     anomaly: '150 tokens',
     decidedBy: [/changeAllowance.* →/, /changeAllowance.* →/],
   },
@@ -254,11 +234,9 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
         : 'no: the state has only its hash';
     },
     answer: 'no: the state has only its hash',
-    ruleOff: {
-      rule: 'there is no secret data on a blockchain, so a contract keeps only the hash of a long random number (lecture 21, limitations)',
-      bug: 'The contract keeps the number itself, and not its hash.',
-      playedOn: peopleWith({ instead: { Casino: 'CasinoWithOpenEnvelope' } }),
-    },
+    rule: 'there is no secret data on a blockchain, so a contract keeps only the hash of a long random number (lecture 21, limitations)',
+    bug: 'The contract keeps the number itself, and not its hash.',
+    playedOn: peopleWith({ instead: { Casino: 'CasinoWithOpenEnvelope' } }),
     anomaly: 'yes: a node has the whole state, and shows it',
     decidedBy: [/storage.* →/, /storage.* →/],
   },
@@ -284,11 +262,9 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
       return `${(HOUSE_NUMBERS.length + won) / 2} of four`;
     },
     answer: '2 of four',
-    ruleOff: {
-      rule: 'randomness from a block is under the control of its miner, so the house commits to a number before the bet (lecture 21)',
-      bug: 'The time of the block decides, and the miner chooses a time at which Q wins.',
-      playedOn: peopleWith({ insiderShare: 0.5, instead: { Casino: 'CasinoByClock' } }),
-    },
+    rule: 'randomness from a block is under the control of its miner, so the house commits to a number before the bet (lecture 21)',
+    bug: 'The time of the block decides, and the miner chooses a time at which Q wins.',
+    playedOn: peopleWith({ insiderShare: 0.5, instead: { Casino: 'CasinoByClock' } }),
     anomaly: '4 of four',
   },
 
@@ -309,11 +285,9 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
       return error === null ? 'Y gets the name' : `the miner: Y hears that ${error}`;
     },
     answer: 'Y gets the name',
-    ruleOff: {
-      rule: 'a name is reserved by its hash, which tells nobody the name (lectures 20 and 21, front-running)',
-      bug: 'Names are registered without a reservation, first come, first served.',
-      playedOn: peopleWith({ peers: 2, insiderShare: 0.9, instead: { NameService: 'HastyNameService' } }),
-    },
+    rule: 'a name is reserved by its hash, which tells nobody the name (lectures 20 and 21, front-running)',
+    bug: 'Names are registered without a reservation, first come, first served.',
+    playedOn: peopleWith({ peers: 2, insiderShare: 0.9, instead: { NameService: 'HastyNameService' } }),
     anomaly: 'the miner: Y hears that the name is taken',
   },
 
@@ -331,11 +305,9 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
       return `${await q.balance(thief.address)} wei, and ${await q.balance(bank.address)} are left in the bank`;
     },
     answer: '100 wei, and 600 are left in the bank',
-    ruleOff: {
-      rule: 'a contract changes its state before it pays, because to pay a contract is to call it (lecture 21, re-entrancy)',
-      bug: 'The bank pays first, and then sets the balance to 0, as Withdraw() in the lecture.',
-      playedOn: peopleWith({ instead: { Bank: 'CarelessBank' } }),
-    },
+    rule: 'a contract changes its state before it pays, because to pay a contract is to call it (lecture 21, re-entrancy)',
+    bug: 'The bank pays first, and then sets the balance to 0, as Withdraw() in the lecture.',
+    playedOn: peopleWith({ instead: { Bank: 'CarelessBank' } }),
     anomaly: '700 wei, and 0 are left in the bank',
   },
 
@@ -351,11 +323,9 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
       return `the lender has lost ${1_000 - (await y.balance(lender.address))} wei`;
     },
     answer: 'the lender has lost 0 wei',
-    ruleOff: {
-      rule: 'a transaction that fails has never happened, so a loan that is not paid back within it was never given (lecture 21, flash loans)',
-      bug: 'The lender does not check that the loan was repaid.',
-      playedOn: peopleWith({ instead: { FlashLender: 'TrustingLender' } }),
-    },
+    rule: 'a transaction that fails has never happened, so a loan that is not paid back within it was never given (lecture 21, flash loans)',
+    bug: 'The lender does not check that the loan was repaid.',
+    playedOn: peopleWith({ instead: { FlashLender: 'TrustingLender' } }),
     anomaly: 'the lender has lost 1000 wei',
     decidedBy: [/lend, .* →/, /lend, .* →/],
   },
@@ -374,14 +344,12 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
       return (await z.balance()) - before === 100 ? `100 wei: ${refusal}` : '100 wei in every block';
     },
     answer: '100 wei: the sender’s transaction with this nonce has been made',
-    ruleOff: {
-      rule: 'a transaction has a number, the nonce, and counts once',
-      bug: 'Nobody compares the nonce with the number of transactions that the sender has made.',
-      patches: inFile('ethereum/apply-transaction.ts', {
-        find: "if (nonce < account.nonce) throw new Rejected('the sender’s transaction with this nonce has been made');",
-        replace: 'void nonce;',
-      }),
-    },
+    rule: 'a transaction has a number, the nonce, and counts once',
+    bug: 'Nobody compares the nonce with the number of transactions that the sender has made.',
+    patches: inFile('ethereum/apply-transaction.ts', {
+      find: "if (nonce < account.nonce) throw new Rejected('the sender’s transaction with this nonce has been made');",
+      replace: 'void nonce;',
+    }),
     anomaly: '100 wei in every block',
     decidedBy: ['send(payment) →', 'send(payment) →'],
   },
@@ -407,11 +375,9 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
       return (await z.reads(board, 'message')) === 'Eat at Z’s' ? told : 'no: the text of Y stays';
     },
     answer: 'no: the wallet never reports a success',
-    ruleOff: {
-      rule: 'a block may be abandoned with all that its contracts did, so one waits for some more blocks (lecture 19)',
-      bug: 'Y’s wallet believes the first block.',
-      playedOn: peopleWith({ peers: 3 }),
-    },
+    rule: 'a block may be abandoned with all that its contracts did, so one waits for some more blocks (lecture 19)',
+    bug: 'Y’s wallet believes the first block.',
+    playedOn: peopleWith({ peers: 3 }),
     anomaly: 'yes: Y is told so, and then the text is gone',
     decidedBy: [/Eat at Y’s.* →/, /Eat at Y’s.* →/],
   },
@@ -435,11 +401,9 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
       return known(order[0], 'payment in a block');
     },
     answer: 'Z, who pays more',
-    ruleOff: {
-      rule: 'miners take first what pays best, so the price of gas follows the demand (lecture 21, how do you choose a gas price?)',
-      bug: 'Miners take transactions in the order of their arrival.',
-      patches: inFile('ethereum/mempool.ts', { find: 'priceOf(each) > priceOf(best) ? each : best', replace: 'best' }),
-    },
+    rule: 'miners take first what pays best, so the price of gas follows the demand (lecture 21, how do you choose a gas price?)',
+    bug: 'Miners take transactions in the order of their arrival.',
+    patches: inFile('ethereum/mempool.ts', { find: 'priceOf(each) > priceOf(best) ? each : best', replace: 'best' }),
     anomaly: 'Y, who asked first',
   },
 
@@ -455,14 +419,12 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
       return error === null ? 'yes: the wallet has tried the call out before' : `no: ${error}`;
     },
     answer: 'yes: the wallet has tried the call out before',
-    ruleOff: {
-      rule: 'a wallet estimates the gas from the state of the system now (lecture 21, how do you choose a gas limit?)',
-      bug: 'The wallet allows 60,000 gas for any call.',
-      patches: inFile('ethereum/wallet.ts', {
-        find: 'Math.ceil((await this.#tryOut({ to, value, data, confirmations: 1 })).gasUsed * 1.5)',
-        replace: '(to === null ? 1_000_000 : 60_000)',
-      }),
-    },
+    rule: 'a wallet estimates the gas from the state of the system now (lecture 21, how do you choose a gas limit?)',
+    bug: 'The wallet allows 60,000 gas for any call.',
+    patches: inFile('ethereum/wallet.ts', {
+      find: 'Math.ceil((await this.#tryOut({ to, value, data, confirmations: 1 })).gasUsed * 1.5)',
+      replace: '(to === null ? 1_000_000 : 60_000)',
+    }),
     anomaly: 'no: out of gas',
   },
 ]);

@@ -72,7 +72,7 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
       return `${committed} told “committed”, x = ${Number(x ?? 0)}`;
     },
     answer: '1 told “committed”, x = 1',
-    ruleOff: 'F05',
+    plantedBug: 'F05',
     anomaly: '2 told “committed”, x = 1',
     decidedBy: ['LOCK refused', 'T2: LOCK granted'],
   },
@@ -93,21 +93,19 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
       return `${isCommitted ? 'yes' : 'no, it aborts'}, and x = ${Number(x ?? 0)}`;
     },
     answer: 'no, it aborts, and x = 1',
-    ruleOff: {
-      rule: 'LOCK is refused if the version is not the one that the transaction has read (lecture 14, LOCK)',
-      bug: 'A primary looks at the lock, and not at the version.',
-      patches: inFile(
-        'farm/machine.ts',
-        {
-          find: 'return (object.lock === null || object.lock === tx) && object.version === version;',
-          replace: 'return object.lock === null || object.lock === tx || version < 0;',
-        },
-        {
-          find: 'writes.filter(({ address, version }) => this.#objectAt(address).version <= version);',
-          replace: 'writes;',
-        },
-      ),
-    },
+    rule: 'LOCK is refused if the version is not the one that the transaction has read (lecture 14, LOCK)',
+    bug: 'A primary looks at the lock, and not at the version.',
+    patches: inFile(
+      'farm/machine.ts',
+      {
+        find: 'return (object.lock === null || object.lock === tx) && object.version === version;',
+        replace: 'return object.lock === null || object.lock === tx || version < 0;',
+      },
+      {
+        find: 'writes.filter(({ address, version }) => this.#objectAt(address).version <= version);',
+        replace: 'writes;',
+      },
+    ),
     anomaly: 'yes, and x = 1',
     decidedBy: ['LOCK refused', 'T2: LOCK granted'],
   },
@@ -129,7 +127,7 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
       return x === '1' && y === '1' ? 'yes: x = 1 and y = 1' : 'no: at most one of them is 1';
     },
     answer: 'no: at most one of them is 1',
-    ruleOff: 'F01',
+    plantedBug: 'F01',
     anomaly: 'yes: x = 1 and y = 1',
     decidedBy: ['now locked', 'COMMIT-PRIMARY'],
   },
@@ -150,14 +148,12 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
       return (await hand.commit()) ? `x = ${x} and y = ${y}, as if there were 2` : 'an abort: it has to read again';
     },
     answer: 'an abort: it has to read again',
-    ruleOff: {
-      rule: 'the versions of all objects that were read are fetched once more before the commit (lecture 14, VALIDATE)',
-      bug: 'Transactions that only read are not validated.',
-      patches: inFile('farm/transaction.ts', {
-        find: 'return reads.size === 1 || this.#coordinator.areUnchanged(reads);',
-        replace: 'return true;',
-      }),
-    },
+    rule: 'the versions of all objects that were read are fetched once more before the commit (lecture 14, VALIDATE)',
+    bug: 'Transactions that only read are not validated.',
+    patches: inFile('farm/transaction.ts', {
+      find: 'return reads.size === 1 || this.#coordinator.areUnchanged(reads);',
+      replace: 'return true;',
+    }),
     anomaly: 'x = 1 and y = 1, as if there were 2',
     decidedBy: ['VALIDATE x', 'reader: commit → committed'],
   },
@@ -177,7 +173,7 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
       return `T1 is ${isCommitted ? 'committed' : 'aborted'}, y is ${y ?? 'as before'}`;
     },
     answer: 'T1 is aborted, y is as before',
-    ruleOff: 'F06',
+    plantedBug: 'F06',
     anomaly: 'T1 is aborted, y is from the aborted one',
     decidedBy: ['gone: y locked', 'y’s primary: y = from'],
   },
@@ -194,7 +190,7 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
       return (await stage.read(reader, KEY))[KEY] === 'value' ? 'yes: the write is there' : 'no: the write is lost';
     },
     answer: 'yes: the write is there',
-    ruleOff: 'F04',
+    plantedBug: 'F04',
     anomaly: 'no: the write is lost',
     decidedBy: ['COMMIT-BACKUP x', 'TC → primary: COMMIT-PRIMARY'],
   },
@@ -212,11 +208,9 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
       return (await stage.read(reader, KEY))[KEY] === 'value' ? 'in the memory of the backups' : 'nowhere';
     },
     answer: 'in the memory of the backups',
-    ruleOff: {
-      rule: 'a backup installs the writes of a record before the record is truncated (paper, section 4, figure 4)',
-      bug: 'A backup truncates its log, and leaves its copy of the objects as it was.',
-      patches: inFile('farm/machine.ts', { find: 'this.#write(progress.backupWrites);', replace: '' }),
-    },
+    rule: 'a backup installs the writes of a record before the record is truncated (paper, section 4, figure 4)',
+    bug: 'A backup truncates its log, and leaves its copy of the objects as it was.',
+    patches: inFile('farm/machine.ts', { find: 'this.#write(progress.backupWrites);', replace: '' }),
     anomaly: 'nowhere',
     decidedBy: ['backups: x = value', 'backups: TRUNCATE'],
   },
@@ -235,11 +229,9 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
         : 'no, though it was confirmed';
     },
     answer: 'yes, the primary knows',
-    ruleOff: {
-      rule: 'the coordinator says “yes” when one COMMIT-PRIMARY is safe in a primary’s log (lecture 14, fault tolerance)',
-      bug: 'The coordinator says “yes” as soon as the backups have the writes.',
-      patches: inFile('farm/commit.ts', { find: 'await Promise.any(primaries);', replace: '' }),
-    },
+    rule: 'the coordinator says “yes” when one COMMIT-PRIMARY is safe in a primary’s log (lecture 14, fault tolerance)',
+    bug: 'The coordinator says “yes” as soon as the backups have the writes.',
+    patches: inFile('farm/commit.ts', { find: 'await Promise.any(primaries);', replace: '' }),
     anomaly: 'no, though it was confirmed',
     decidedBy: ['the log has COMMIT-PRIMARY', 'the log has LOCK'],
   },
@@ -256,14 +248,12 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
       return (await stage.read(reader, KEY))[KEY] === 'value' ? 'they complete the transaction' : 'they drop the write';
     },
     answer: 'they complete the transaction',
-    ruleOff: {
-      rule: 'a COMMIT-BACKUP in the log is evidence that the coordinator decided to commit (lecture 14, fault tolerance)',
-      bug: 'Recovery commits only what a primary was told to commit.',
-      patches: inFile('farm/recovery.ts', {
-        find: "return votes.includes('commit-backup') && votes.every((vote) => vote === 'commit-backup' || vote === 'lock');",
-        replace: 'return false;',
-      }),
-    },
+    rule: 'a COMMIT-BACKUP in the log is evidence that the coordinator decided to commit (lecture 14, fault tolerance)',
+    bug: 'Recovery commits only what a primary was told to commit.',
+    patches: inFile('farm/recovery.ts', {
+      find: "return votes.includes('commit-backup') && votes.every((vote) => vote === 'commit-backup' || vote === 'lock');",
+      replace: 'return false;',
+    }),
     anomaly: 'they drop the write',
     decidedBy: ['recovery: commit', 'recovery: abort'],
   },
@@ -286,14 +276,12 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
       return (await stage.read(reader, KEY))[KEY] === null ? 'no, it aborts' : 'yes, with a write that should not be';
     },
     answer: 'no, it aborts',
-    ruleOff: {
-      rule: 'a complete set of LOCK records does not tell that the transaction committed: maybe VALIDATE failed (lecture 14, fault tolerance)',
-      bug: 'Recovery commits whatever is locked everywhere.',
-      patches: inFile('farm/recovery.ts', {
-        find: "return votes.includes('commit-backup') && votes",
-        replace: 'return votes',
-      }),
-    },
+    rule: 'a complete set of LOCK records does not tell that the transaction committed: maybe VALIDATE failed (lecture 14, fault tolerance)',
+    bug: 'Recovery commits whatever is locked everywhere.',
+    patches: inFile('farm/recovery.ts', {
+      find: "return votes.includes('commit-backup') && votes",
+      replace: 'return votes',
+    }),
     anomaly: 'yes, with a write that should not be',
     decidedBy: ['recovery: abort', 'recovery: commit'],
   },
@@ -314,14 +302,12 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
       return outcome === 'done' ? 'no: recovery ends the transaction' : 'yes: nobody can write it any more';
     },
     answer: 'no: recovery ends the transaction',
-    ruleOff: {
-      rule: 'recovery decides every transaction whose coordinator has failed (paper, section 5.3)',
-      bug: 'Recovery looks only at the regions that have lost a replica.',
-      patches: inFile('farm/configuration-manager.ts', {
-        find: '      !this.#members.has(coordinatorOf(tx)) ||\n',
-        replace: '',
-      }),
-    },
+    rule: 'recovery decides every transaction whose coordinator has failed (paper, section 5.3)',
+    bug: 'Recovery looks only at the regions that have lost a replica.',
+    patches: inFile('farm/configuration-manager.ts', {
+      find: '      !this.#members.has(coordinatorOf(tx)) ||\n',
+      replace: '',
+    }),
     anomaly: 'yes: nobody can write it any more',
     decidedBy: ['recovery: abort', 'the log has LOCK'],
   },
@@ -342,14 +328,12 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
       return seen === undefined ? 'nothing, until it is back' : `the ${seen} value`;
     },
     answer: 'nothing, until it is back',
-    ruleOff: {
-      rule: 'a machine whose lease has expired touches nothing any more (paper, section 5.2, precise membership)',
-      bug: 'Clients read without looking at their lease.',
-      patches: inFile('farm/coordinator.ts', {
-        find: 'if (this.#lease.isValid) return object',
-        replace: 'if (this.#lease !== undefined) return object',
-      }),
-    },
+    rule: 'a machine whose lease has expired touches nothing any more (paper, section 5.2, precise membership)',
+    bug: 'Clients read without looking at their lease.',
+    patches: inFile('farm/coordinator.ts', {
+      find: 'if (this.#lease.isValid) return object',
+      replace: 'if (this.#lease !== undefined) return object',
+    }),
     anomaly: 'the old value',
     decidedBy: ['has no lease', 'client → primary: RDMA read x'],
   },
@@ -374,15 +358,13 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
         : 'the confirmed write is gone';
     },
     answer: 'the confirmed write is still there',
-    ruleOff: {
-      rule: 'on re-start, FaRM reads the memory image that batteries let it save (lecture 14, NVRAM)',
-      bug: 'Memory is ordinary RAM: after a power failure it is empty.',
-      patches: inFile('farm/machine.ts', {
-        find: 'const { cells, logs } = await this.#readMemory();\n    for (const [name, cell] of cells) {',
-        replace:
-          "const { cells, logs } = await this.#readMemory();\n    this.#runtime.observe('rdma.store', cells.map(([name]) => [name, null]));\n    for (const [name, cell] of [] as Cell[]) {",
-      }),
-    },
+    rule: 'on re-start, FaRM reads the memory image that batteries let it save (lecture 14, NVRAM)',
+    bug: 'Memory is ordinary RAM: after a power failure it is empty.',
+    patches: inFile('farm/machine.ts', {
+      find: 'const { cells, logs } = await this.#readMemory();\n    for (const [name, cell] of cells) {',
+      replace:
+        "const { cells, logs } = await this.#readMemory();\n    this.#runtime.observe('rdma.store', cells.map(([name]) => [name, null]));\n    for (const [name, cell] of [] as Cell[]) {",
+    }),
     anomaly: 'the confirmed write is gone',
     decidedBy: ['primary: after the restart', 'primary: after the restart'],
   },

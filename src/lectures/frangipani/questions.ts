@@ -77,7 +77,7 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
       return found === 'A' ? `yes: WS2 reads the grade ${found}` : `no: WS2 finds ${found}`;
     },
     answer: 'yes: WS2 reads the grade A',
-    ruleOff: 'FP01',
+    plantedBug: 'FP01',
     anomaly: 'no: WS2 finds no such file',
     decidedBy: ['WS1 → Petal: write entries', 'WS1 → LS: release'],
   },
@@ -96,14 +96,12 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
       return stage.world.nowMs - startMs < 0.01 ? 'no, both have a copy' : 'yes, every read waits for the lock';
     },
     answer: 'no, both have a copy',
-    ruleOff: {
-      rule: 'there are shared read locks as well as exclusive write locks (lecture 12, coherence optimizations)',
-      bug: 'All locks are exclusive.',
-      patches: inFile('frangipani/transaction.ts', {
-        find: 'clerk.acquire(lock, mode)',
-        replace: "clerk.acquire(lock, mode && 'exclusive')",
-      }),
-    },
+    rule: 'there are shared read locks as well as exclusive write locks (lecture 12, coherence optimizations)',
+    bug: 'All locks are exclusive.',
+    patches: inFile('frangipani/transaction.ts', {
+      find: 'clerk.acquire(lock, mode)',
+      replace: "clerk.acquire(lock, mode && 'exclusive')",
+    }),
     anomaly: 'yes, every read waits for the lock',
     decidedBy: ['WS1: read(/f) →', 'LS → WS2: revoke(/)'],
   },
@@ -120,14 +118,12 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
       return found === 'a, b' ? `no: the directory has ${found}` : `yes: the directory has only ${found}`;
     },
     answer: 'no: the directory has a, b',
-    ruleOff: {
-      rule: 'a workstation has locks on everything that an operation changes (lecture 12, atomicity)',
-      bug: 'Two workstations may change a directory at the same time.',
-      patches: inFile('frangipani/transaction.ts', {
-        find: "this.#need(address, 'exclusive');\n    this.metadata",
-        replace: "this.#need(address, 'shared');\n    this.metadata",
-      }),
-    },
+    rule: 'a workstation has locks on everything that an operation changes (lecture 12, atomicity)',
+    bug: 'Two workstations may change a directory at the same time.',
+    patches: inFile('frangipani/transaction.ts', {
+      find: "this.#need(address, 'exclusive');\n    this.metadata",
+      replace: "this.#need(address, 'shared');\n    this.metadata",
+    }),
     anomaly: 'yes: the directory has only b',
     decidedBy: ['revoke(/)', 'WS1: / [a] (dirty)'],
   },
@@ -149,14 +145,12 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
       return (await seen).includes('?') ? 'yes, a name without a file' : 'no, every name has its file';
     },
     answer: 'no, every name has its file',
-    ruleOff: {
-      rule: 'before the blocks of an operation, the log is written to Petal (lecture 12, crash recovery)',
-      bug: 'Workstations write no log.',
-      patches: inFile('frangipani/write-back-cache.ts', {
-        find: 'if (records.length > this.#logged)',
-        replace: 'if (this.#logged > records.length)',
-      }),
-    },
+    rule: 'before the blocks of an operation, the log is written to Petal (lecture 12, crash recovery)',
+    bug: 'Workstations write no log.',
+    patches: inFile('frangipani/write-back-cache.ts', {
+      find: 'if (records.length > this.#logged)',
+      replace: 'if (this.#logged > records.length)',
+    }),
     anomaly: 'yes, a name without a file',
     decidedBy: ['WS2 → Petal: write inode', 'b?'],
   },
@@ -181,15 +175,13 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
       return found === '/old: nothing; /new: f' ? `in one (${found})` : `in neither (${found})`;
     },
     answer: 'in one (/old: nothing; /new: f)',
-    ruleOff: {
-      rule: 'the log comes first, then the blocks (lecture 12: why must the log be written before?)',
-      bug: 'Blocks are written to Petal before the log.',
-      patches: inFile('frangipani/write-back-cache.ts', {
-        find: 'if (records.length > this.#logged) await this.#writeLog(records);\n      await this.#writeBlocks(dirty);',
-        replace:
-          'await this.#writeBlocks(dirty);\n      if (records.length > this.#logged) await this.#writeLog(records);',
-      }),
-    },
+    rule: 'the log comes first, then the blocks (lecture 12: why must the log be written before?)',
+    bug: 'Blocks are written to Petal before the log.',
+    patches: inFile('frangipani/write-back-cache.ts', {
+      find: 'if (records.length > this.#logged) await this.#writeLog(records);\n      await this.#writeBlocks(dirty);',
+      replace:
+        'await this.#writeBlocks(dirty);\n      if (records.length > this.#logged) await this.#writeLog(records);',
+    }),
     anomaly: 'in neither (/old: nothing; /new: nothing)',
     decidedBy: ['WS2 → Petal: write entries', 'WS1 → Petal: write entries'],
   },
@@ -211,14 +203,12 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
       return seen === 'no answer' ? 'WS2 hangs for as long as WS1 is down' : `WS2 goes on after ${waitedS} s`;
     },
     answer: 'WS2 goes on after 2 s',
-    ruleOff: {
-      rule: 'the lock server times out, and tells another workstation to recover the dead one (lecture 12, crash recovery)',
-      bug: 'The lock server waits for the owner of a lock.',
-      patches: inFile('frangipani/lock-server.ts', {
-        find: 'if (!this.#isLeaseOver(session)) return false;',
-        replace: 'if (owner !== undefined) return false;',
-      }),
-    },
+    rule: 'the lock server times out, and tells another workstation to recover the dead one (lecture 12, crash recovery)',
+    bug: 'The lock server waits for the owner of a lock.',
+    patches: inFile('frangipani/lock-server.ts', {
+      find: 'if (!this.#isLeaseOver(session)) return false;',
+      replace: 'if (owner !== undefined) return false;',
+    }),
     anomaly: 'WS2 hangs for as long as WS1 is down',
     decidedBy: ['recover from the log', 'revoke(/) (lost)'],
   },
@@ -237,7 +227,7 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
       return `WS2 sees ${await ls(stage, ws2, '/')}`;
     },
     answer: 'WS2 sees f',
-    ruleOff: 'FP02',
+    plantedBug: 'FP02',
     anomaly: 'WS2 sees nothing',
     decidedBy: ['WS2 → Petal: write', 'LS → WS2: grant'],
   },
@@ -263,7 +253,7 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
         : 'every operation waits for Petal';
     },
     answer: 'no operation waits for a message',
-    ruleOff: LOG_WRITTEN_AT_ONCE,
+    ...LOG_WRITTEN_AT_ONCE,
     anomaly: 'every operation waits for Petal',
     decidedBy: ['dir [temporary] (dirty)', 'write log'],
   },
@@ -279,7 +269,7 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
       return names === 'nothing' ? 'no: the create is lost as a whole' : `yes: WS2 sees ${names}`;
     },
     answer: 'no: the create is lost as a whole',
-    ruleOff: LOG_WRITTEN_AT_ONCE,
+    ...LOG_WRITTEN_AT_ONCE,
     anomaly: 'yes: WS2 sees f',
     decidedBy: ['WS1: crashes', 'write log'],
   },
@@ -304,7 +294,7 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
       return found === '/d has f' ? `no: ${found}` : `yes: ${found}`;
     },
     answer: 'no: /d has f',
-    ruleOff: 'FP03',
+    plantedBug: 'FP03',
     anomaly: 'yes: /d has nothing',
     decidedBy: ['WS3 → LS: recovered', /WS3 → Petal: .*dir \[\]/],
   },
@@ -324,14 +314,12 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
       return found === 'f' ? `recovery ends, and WS2 sees the file ${found}` : `deadlock: WS2 gets ${found}`;
     },
     answer: 'recovery ends, and WS2 sees the file f',
-    ruleOff: {
-      rule: 'recovery takes no locks: if a block has the version from before the operation, the dead workstation still has its lock (lecture 12)',
-      bug: 'Before a workstation recovers a log, it asks for locks that are released only after the recovery.',
-      patches: inFile('frangipani/workstation.ts', {
-        find: 'await recover(',
-        replace: "await this.clerk.acquire('file 0', 'exclusive');\n    await recover(",
-      }),
-    },
+    rule: 'recovery takes no locks: if a block has the version from before the operation, the dead workstation still has its lock (lecture 12)',
+    bug: 'Before a workstation recovers a log, it asks for locks that are released only after the recovery.',
+    patches: inFile('frangipani/workstation.ts', {
+      find: 'await recover(',
+      replace: "await this.clerk.acquire('file 0', 'exclusive');\n    await recover(",
+    }),
     anomaly: 'deadlock: WS2 gets no answer',
     decidedBy: ['WS2 → Petal: write', 'WS2 → LS: request(/)'],
   },
@@ -353,7 +341,7 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
       return found === 'the data' ? `yes: WS2 reads ${found}` : `no: WS2 finds ${found}`;
     },
     answer: 'yes: WS2 reads the data',
-    ruleOff: 'FP04',
+    plantedBug: 'FP04',
     anomaly: 'no: WS2 finds an empty file',
     decidedBy: ['write content', 'WS1: crashes'],
   },
@@ -375,11 +363,9 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
       return `WS1 reads the ${(await stage.call<string>(ws1, 'read', '/x')) ?? 'no such file'} content`;
     },
     answer: 'WS1 reads the new content',
-    ruleOff: {
-      rule: 'the owner of a lock cannot use it past its lease (lecture 12)',
-      bug: 'A workstation uses its cached copies after its lease has expired.',
-      patches: inFile('frangipani/transaction.ts', { find: 'if (!clerk.isValid) await clerk.renewed();', replace: '' }),
-    },
+    rule: 'the owner of a lock cannot use it past its lease (lecture 12)',
+    bug: 'A workstation uses its cached copies after its lease has expired.',
+    patches: inFile('frangipani/transaction.ts', { find: 'if (!clerk.isValid) await clerk.renewed();', replace: '' }),
     anomaly: 'WS1 reads the old content',
     decidedBy: ['WS1: gone: / [x]', 'read(/x) → old'],
   },
@@ -406,15 +392,13 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
       return `the content ${(await stage.call<string>(ws3, 'read', '/x')) ?? 'no such file'} stays`;
     },
     answer: 'the content from WS2 stays',
-    ruleOff: {
-      rule: 'our Petal rejects late writes, which it detects by their lease and their version (stricter than lecture 12, limitations)',
-      bug: 'Petal accepts every write, as in the lecture.',
-      patches: inFile(
-        'petal/server.ts',
-        { find: "if (performance.now() > untilMs) return 'expired';", replace: '' },
-        { find: 'if (block.version > (this.#blocks.get(address)?.version ?? 0)) ', replace: '' },
-      ),
-    },
+    rule: 'our Petal rejects late writes, which it detects by their lease and their version (stricter than lecture 12, limitations)',
+    bug: 'Petal accepts every write, as in the lecture.',
+    patches: inFile(
+      'petal/server.ts',
+      { find: "if (performance.now() > untilMs) return 'expired';", replace: '' },
+      { find: 'if (block.version > (this.#blocks.get(address)?.version ?? 0)) ', replace: '' },
+    ),
     anomaly: 'the content from WS1 stays',
     decidedBy: ['lease is over', 'write content (late)'],
   },
@@ -439,15 +423,13 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
         : `about ${Math.round(togetherMs / aloneMs)} times as long`;
     },
     answer: 'it takes no longer',
-    ruleOff: {
-      rule: 'a workstation keeps a lock that it does not use, until somebody wants it (lecture 12, idle)',
-      bug: 'Locks are given back after every operation.',
-      patches: inFile('frangipani/lock-clerk.ts', {
-        find: '--held.users === 0) held.onIdle?.();',
-        replace:
-          '--held.users === 0) {\n      held.onIdle?.();\n      void this.revoke({ session: this.#session, lock, grant: held.grant });\n    }',
-      }),
-    },
+    rule: 'a workstation keeps a lock that it does not use, until somebody wants it (lecture 12, idle)',
+    bug: 'Locks are given back after every operation.',
+    patches: inFile('frangipani/lock-clerk.ts', {
+      find: '--held.users === 0) held.onIdle?.();',
+      replace:
+        '--held.users === 0) {\n      held.onIdle?.();\n      void this.revoke({ session: this.#session, lock, grant: held.grant });\n    }',
+    }),
     anomaly: 'about 2 times as long',
   },
 
@@ -467,7 +449,7 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
       return found === 'text' ? 'no: WS2 reads the whole file' : `yes: WS2 reads ${found}`;
     },
     answer: 'no: WS2 reads the whole file',
-    ruleOff: 'FP05',
+    plantedBug: 'FP05',
     anomaly: 'yes: WS2 reads nothing',
     decidedBy: ['copy blocks', 'S1: crashes'],
   },
@@ -492,11 +474,9 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
       return found === 'text' ? 'yes: WS2 reads what S1 had missed' : `no: WS2 reads ${found}`;
     },
     answer: 'yes: WS2 reads what S1 had missed',
-    ruleOff: {
-      rule: 'S2 remembers every block that it wrote alone, and S1 reads those (lecture 12, Petal details)',
-      bug: 'A server that comes back takes part at once.',
-      patches: inFile('petal/server.ts', { find: 'await this.#share(this.#blocks.keys());', replace: '' }),
-    },
+    rule: 'S2 remembers every block that it wrote alone, and S1 reads those (lecture 12, Petal details)',
+    bug: 'A server that comes back takes part at once.',
+    patches: inFile('petal/server.ts', { find: 'await this.#share(this.#blocks.keys());', replace: '' }),
     anomaly: 'no: WS2 reads nothing',
     decidedBy: ['S2 → S1: copy blocks', 'WS2: / []'],
   },
@@ -527,14 +507,12 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
       return found === 'no answer' ? `no: WS2 gets ${found}` : `yes: WS2 reads the ${found} content`;
     },
     answer: 'no: WS2 gets no answer',
-    ruleOff: {
-      rule: 'Paxos or Raft agrees on one primary for each part of the disk (lecture 12)',
-      bug: 'Every server that asks becomes the primary.',
-      patches: inFile('frangipani/lock-table.ts', {
-        find: 'if (next?.number === current.number + 1)',
-        replace: 'if (next !== undefined)',
-      }),
-    },
+    rule: 'Paxos or Raft agrees on one primary for each part of the disk (lecture 12)',
+    bug: 'Every server that asks becomes the primary.',
+    patches: inFile('frangipani/lock-table.ts', {
+      find: 'if (next?.number === current.number + 1)',
+      replace: 'if (next !== undefined)',
+    }),
     anomaly: 'yes: WS2 reads the old content',
   },
 ]);

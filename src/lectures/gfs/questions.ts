@@ -79,14 +79,12 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
       return `C3 reads ${await stage.call(c3, 'read', 'S1')}, and C4 reads ${await stage.call(c4, 'read', 'S2')}`;
     },
     answer: 'C3 reads 2, and C4 reads 2',
-    ruleOff: {
-      rule: 'a primary puts the writes into one order for all replicas (lecture 3)',
-      bug: 'Clients send their writes to both replicas in parallel.',
-      patches: inFile('two-replicas.ts', {
-        find: "rpc(servers[0], 'Write', value)",
-        replace: "Promise.all(servers.map((each) => rpc(each, 'Store', value)))",
-      }),
-    },
+    rule: 'a primary puts the writes into one order for all replicas (lecture 3)',
+    bug: 'Clients send their writes to both replicas in parallel.',
+    patches: inFile('two-replicas.ts', {
+      find: "rpc(servers[0], 'Write', value)",
+      replace: "Promise.all(servers.map((each) => rpc(each, 'Store', value)))",
+    }),
     anomaly: 'C3 reads 2, and C4 reads 1',
     decidedBy: ['S1 → S2: Store', 'C1 → S2: Store (late)'],
   },
@@ -105,15 +103,13 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
         : 'yes: one record is gone';
     },
     answer: 'no: both records are there',
-    ruleOff: {
-      rule: 'the primary picks the offset of every record (lecture 3, record append)',
-      bug: 'The primary reserves an offset only after the others have written there, so it may assign it twice.',
-      patches: inFile(
-        'gfs/chunkserver.ts',
-        { find: 'this.#write(args);', replace: '' },
-        { find: "return 'appended';", replace: "return this.#write(args) ? 'appended' : 'failed';" },
-      ),
-    },
+    rule: 'the primary picks the offset of every record (lecture 3, record append)',
+    bug: 'The primary reserves an offset only after the others have written there, so it may assign it twice.',
+    patches: inFile(
+      'gfs/chunkserver.ts',
+      { find: 'this.#write(args);', replace: '' },
+      { find: "return 'appended';", replace: "return this.#write(args) ? 'appended' : 'failed';" },
+    ),
     anomaly: 'yes: one record is gone',
     decidedBy: ['write at 45', 'write at 30 ⇒ [a b d]'],
   },
@@ -129,7 +125,7 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
       return (await recordsAt(stage, c2)).includes('b') ? 'yes: C2 sees b' : 'no: C2 misses b';
     },
     answer: 'yes: C2 sees b',
-    ruleOff: 'W01',
+    plantedBug: 'W01',
     anomaly: 'no: C2 misses b',
     decidedBy: ['S1 → C1: failed', 'S1 → C1: appended'],
   },
@@ -147,11 +143,9 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
       return found === 'a, b, b' ? `twice: the file has ${found}` : `once: the file has ${found}`;
     },
     answer: 'twice: the file has a, b, b',
-    ruleOff: {
-      rule: 'the client retries until the primary says ok: at least once (lecture 3, record append)',
-      bug: 'The client treats the first reply as success.',
-      patches: inFile('gfs/client.ts', { find: "if (reply === 'appended') return;", replace: 'if (reply) return;' }),
-    },
+    rule: 'the client retries until the primary says ok: at least once (lecture 3, record append)',
+    bug: 'The client treats the first reply as success.',
+    patches: inFile('gfs/client.ts', { find: "if (reply === 'appended') return;", replace: 'if (reply) return;' }),
     anomaly: 'once: the file has a, b',
     decidedBy: ['C1 → S1: append', 'append(log, b) → true'],
   },
@@ -173,14 +167,12 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
       return found === 'a, b, c' ? `yes: the file has ${found}` : `no: the file has ${found}`;
     },
     answer: 'yes: the file has a, b, c',
-    ruleOff: {
-      rule: 'a primary appends only while it has a lease for that version (lecture 3)',
-      bug: 'A server appends whenever a client believes it is the primary.',
-      patches: inFile('gfs/chunkserver.ts', {
-        find: 'return lease?.version === version && performance.now() < lease.untilMs ? lease : undefined;',
-        replace: 'return lease ?? { version, secondaries: [], untilMs: 0 };',
-      }),
-    },
+    rule: 'a primary appends only while it has a lease for that version (lecture 3)',
+    bug: 'A server appends whenever a client believes it is the primary.',
+    patches: inFile('gfs/chunkserver.ts', {
+      find: 'return lease?.version === version && performance.now() < lease.untilMs ? lease : undefined;',
+      replace: 'return lease ?? { version, secondaries: [], untilMs: 0 };',
+    }),
     anomaly: 'no: the file has a, b',
     decidedBy: ['S1 → C1: failed', 'S1: [a c]'],
   },
@@ -199,14 +191,12 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
       return `C2 reads ${first}; opened again: ${await recordsAt(stage, reader)}`;
     },
     answer: 'C2 reads a; opened again: a, b',
-    ruleOff: {
-      rule: 'a client that opens a file asks the coordinator, which knows the replicas with the latest version (lecture 3)',
-      bug: 'A client opens a file with the list that it has.',
-      patches: inFile('gfs/client.ts', {
-        find: 'const { coordinator } = this.#runtime.options;\n    for (;;) {',
-        replace: 'const { coordinator } = this.#runtime.options;\n    while (!this.#opened.has(file)) {',
-      }),
-    },
+    rule: 'a client that opens a file asks the coordinator, which knows the replicas with the latest version (lecture 3)',
+    bug: 'A client opens a file with the list that it has.',
+    patches: inFile('gfs/client.ts', {
+      find: 'const { coordinator } = this.#runtime.options;\n    for (;;) {',
+      replace: 'const { coordinator } = this.#runtime.options;\n    while (!this.#opened.has(file)) {',
+    }),
     anomaly: 'C2 reads a; opened again: a',
     decidedBy: ['C2 → S1: read', 'C2 → S3: read'],
   },
@@ -222,7 +212,7 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
       return found === 'a' ? `no: a reader gets the record ${found}` : `yes: a reader gets ${found}`;
     },
     answer: 'no: a reader gets the record a',
-    ruleOff: 'W04',
+    plantedBug: 'W04',
     anomaly: 'yes: a reader gets nothing',
     decidedBy: ['CO: restarts', 'CO: files: 0'],
   },
@@ -242,11 +232,9 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
       return `it knows ${contents.filter((records) => records?.length).length} of the 40 files`;
     },
     answer: 'it knows 40 of the 40 files',
-    ruleOff: {
-      rule: 'a coordinator that restarts loads its last checkpoint, and replays the log after it (paper, section 2.6.3)',
-      bug: 'The coordinator replays only its log.',
-      patches: inFile('gfs/operation-log.ts', { find: 'persister.readSnapshot() ||', replace: '' }),
-    },
+    rule: 'a coordinator that restarts loads its last checkpoint, and replays the log after it (paper, section 2.6.3)',
+    bug: 'The coordinator replays only its log.',
+    patches: inFile('gfs/operation-log.ts', { find: 'persister.readSnapshot() ||', replace: '' }),
     anomaly: 'it knows 6 of the 40 files',
   },
 
@@ -264,22 +252,20 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
       return found === 'a, b, c' ? `no: the file has ${found}` : `yes: the file has ${found}`;
     },
     answer: 'no: the file has a, b, c',
-    ruleOff: {
-      rule: 'the coordinator waits until the lease has run out, and replicas obey the primary of their version (lecture 3)',
-      bug: 'The coordinator chooses a new primary at once, and replicas obey both.',
-      patches: [
-        {
-          file: 'gfs/coordinator.ts',
-          find: 'this.#living(handle) ?? this.#choosePrimary(handle)',
-          replace: 'this.#choosePrimary(handle)',
-        },
-        {
-          file: 'gfs/chunkserver.ts',
-          find: 'if (chunk?.version !== version || data === undefined) return false;',
-          replace: 'if (chunk === undefined || data === undefined) return false;',
-        },
-      ],
-    },
+    rule: 'the coordinator waits until the lease has run out, and replicas obey the primary of their version (lecture 3)',
+    bug: 'The coordinator chooses a new primary at once, and replicas obey both.',
+    patches: [
+      {
+        file: 'gfs/coordinator.ts',
+        find: 'this.#living(handle) ?? this.#choosePrimary(handle)',
+        replace: 'this.#choosePrimary(handle)',
+      },
+      {
+        file: 'gfs/chunkserver.ts',
+        find: 'if (chunk?.version !== version || data === undefined) return false;',
+        replace: 'if (chunk === undefined || data === undefined) return false;',
+      },
+    ],
     anomaly: 'yes: the file has a, c',
     decidedBy: ['C2 → S1: append', 'write at 15 ⇒ [a c]'],
   },
@@ -303,7 +289,7 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
         : `yes: the reader gets only ${first}`;
     },
     answer: 'no: the reader waits for S1 and S2, and finds a and b',
-    ruleOff: 'W02',
+    plantedBug: 'W02',
     anomaly: 'yes: the reader gets only a',
     decidedBy: ['C2 → S1: read', 'C2 → S3: read'],
   },
@@ -326,7 +312,7 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
       return found === '40 of 40 records' ? `no: it has ${found}` : `yes: it has ${found}`;
     },
     answer: 'no: it has 40 of 40 records',
-    ruleOff: 'W03',
+    plantedBug: 'W03',
     anomaly: 'yes: it has 2 of 40 records',
   },
 
@@ -343,11 +329,9 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
       return found === 'a' ? 'yes: a reader gets the record' : `no: a reader gets ${found}`;
     },
     answer: 'yes: a reader gets the record',
-    ruleOff: {
-      rule: 'replicas write records and version numbers to their disks before the client is told (lecture 3)',
-      bug: 'Chunkservers keep their chunks in memory only.',
-      patches: inFile('shared/durable-map.ts', { find: 'this.#persister.saveState(', replace: 'String(' }),
-    },
+    rule: 'replicas write records and version numbers to their disks before the client is told (lecture 3)',
+    bug: 'Chunkservers keep their chunks in memory only.',
+    patches: inFile('shared/durable-map.ts', { find: 'this.#persister.saveState(', replace: 'String(' }),
     anomaly: 'no: a reader gets no answer',
     decidedBy: ['C1: read(log) → a', 'S2: gone: version 1, [a]'],
   },
@@ -370,14 +354,12 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
       return found === 'a' ? 'yes: a reader gets the record' : 'no: every replica looks stale';
     },
     answer: 'yes: a reader gets the record',
-    ruleOff: {
-      rule: 'replicas write a new version number to their disks (lecture 3)',
-      bug: 'A chunkserver saves a new version number only with the next record.',
-      patches: inFile('gfs/chunkserver.ts', {
-        find: 'chunk.version = version;\n    this.#chunks.set(handle, chunk);',
-        replace: 'chunk.version = version;\nif (isNew) this.#chunks.set(handle, chunk);',
-      }),
-    },
+    rule: 'replicas write a new version number to their disks (lecture 3)',
+    bug: 'A chunkserver saves a new version number only with the next record.',
+    patches: inFile('gfs/chunkserver.ts', {
+      find: 'chunk.version = version;\n    this.#chunks.set(handle, chunk);',
+      replace: 'chunk.version = version;\nif (isNew) this.#chunks.set(handle, chunk);',
+    }),
     anomaly: 'no: every replica looks stale',
   },
 
@@ -392,14 +374,12 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
       return `the reader gets ${await recordsAt(stage, c1)}`;
     },
     answer: 'the reader gets hello',
-    ruleOff: {
-      rule: 'a chunkserver checks its checksums before it answers, and the reader asks another one (paper, section 5.2)',
-      bug: 'Chunkservers do not look at their checksums. The reader drops the damaged record by the record’s own checksum.',
-      patches: inFile('gfs/chunkserver.ts', {
-        find: 'if (isIntact(chunk)) return',
-        replace: 'if (isIntact(chunk) || true) return',
-      }),
-    },
+    rule: 'a chunkserver checks its checksums before it answers, and the reader asks another one (paper, section 5.2)',
+    bug: 'Chunkservers do not look at their checksums. The reader drops the damaged record by the record’s own checksum.',
+    patches: inFile('gfs/chunkserver.ts', {
+      find: 'if (isIntact(chunk)) return',
+      replace: 'if (isIntact(chunk) || true) return',
+    }),
     anomaly: 'the reader gets nothing',
     decidedBy: ['S1 → C1: error', 'C1 → S1: read'],
   },
@@ -421,11 +401,9 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
       return `b is confirmed, and C2 ${(await recordsAt(stage, c2)).includes('b') ? 'sees' : 'does not see'} it`;
     },
     answer: 'b is confirmed, and C2 sees it',
-    ruleOff: {
-      rule: 'leases work only if the clocks of coordinator and primary run at about the same speed (lecture 3)',
-      bug: 'The coordinator considers the lease expired, and copies the chunk while S1 is still appending.',
-      playedOn: withFastCoordinator,
-    },
+    rule: 'leases work only if the clocks of coordinator and primary run at about the same speed (lecture 3)',
+    bug: 'The coordinator considers the lease expired, and copies the chunk while S1 is still appending.',
+    playedOn: withFastCoordinator,
     anomaly: 'b is confirmed, and C2 does not see it',
     decidedBy: ['C2 → S1: read', 'copy the chunk'],
   },
@@ -444,14 +422,12 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
       return chunks?.length === 0 ? 'no: the chunk is gone' : 'yes: the chunk is still there';
     },
     answer: 'no: the chunk is gone',
-    ruleOff: {
-      rule: 'chunkservers report what they have, and hear what nobody needs (paper, section 4.4)',
-      bug: 'The coordinator ignores reports of chunks that belong to no file.',
-      patches: inFile('gfs/coordinator.ts', {
-        find: 'return versions === undefined || (',
-        replace: 'return versions && (',
-      }),
-    },
+    rule: 'chunkservers report what they have, and hear what nobody needs (paper, section 4.4)',
+    bug: 'The coordinator ignores reports of chunks that belong to no file.',
+    patches: inFile('gfs/coordinator.ts', {
+      find: 'return versions === undefined || (',
+      replace: 'return versions && (',
+    }),
     anomaly: 'yes: the chunk is still there',
     decidedBy: ['S3: gone: version 1', 'S3: restarts'],
   },

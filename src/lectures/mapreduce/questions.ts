@@ -10,11 +10,9 @@ export const MAPREDUCE_QUESTIONS = askedAbout({ system: wordCountWith({}), topol
       return `the job takes ${await runJob(stage)} s`;
     },
     answer: 'the job takes 0.35 s',
-    ruleOff: {
-      rule: 'tasks do not interact, so N workers run N of them at a time (lecture 1, MapReduce scales well)',
-      bug: 'One worker runs all tasks.',
-      playedOn: wordCountWith({ workers: 1 }),
-    },
+    rule: 'tasks do not interact, so N workers run N of them at a time (lecture 1, MapReduce scales well)',
+    bug: 'One worker runs all tasks.',
+    playedOn: wordCountWith({ workers: 1 }),
     anomaly: 'the job takes 1.33 s',
   },
 
@@ -33,11 +31,9 @@ export const MAPREDUCE_QUESTIONS = askedAbout({ system: wordCountWith({}), topol
       return `${mapsMs > restMs ? 'the maps' : 'the shuffle'}, with ${Math.round((100 * Math.max(mapsMs, restMs)) / (mapsMs + restMs))} % of the time`;
     },
     answer: 'the shuffle, with 78 % of the time',
-    ruleOff: {
-      rule: 'all intermediate data crosses the network, which was the limit in 2004 (lecture 1, what will likely limit the performance?)',
-      bug: 'The network is much faster than the workers, as it is today.',
-      playedOn: wordCountWith({}),
-    },
+    rule: 'all intermediate data crosses the network, which was the limit in 2004 (lecture 1, what will likely limit the performance?)',
+    bug: 'The network is much faster than the workers, as it is today.',
+    playedOn: wordCountWith({}),
     anomaly: 'the maps, with 86 % of the time',
   },
 
@@ -52,11 +48,9 @@ export const MAPREDUCE_QUESTIONS = askedAbout({ system: wordCountWith({}), topol
       return `${reads} of 4 splits cross the network`;
     },
     answer: '0 of 4 splits cross the network',
-    ruleOff: {
-      rule: 'the coordinator runs a map task on a worker that stores its input (lecture 1)',
-      bug: 'A worker gets the next task, wherever its input is.',
-      patches: inFile('map-reduce/coordinator.ts', { find: 'local ?? ', replace: '' }),
-    },
+    rule: 'the coordinator runs a map task on a worker that stores its input (lecture 1)',
+    bug: 'A worker gets the next task, wherever its input is.',
+    patches: inFile('map-reduce/coordinator.ts', { find: 'local ?? ', replace: '' }),
     anomaly: '2 of 4 splits cross the network',
     decidedBy: ['coordinator → W1: map 1', 'read split 0'],
   },
@@ -72,14 +66,12 @@ export const MAPREDUCE_QUESTIONS = askedAbout({ system: wordCountWith({}), topol
       return outputOf(stage);
     },
     answer: 'the output counts 1200 of 1200 words',
-    ruleOff: {
-      rule: 'reduce tasks begin after all maps have finished, since any map may emit any key (lecture 1)',
-      bug: 'Reduce tasks begin when all maps have been handed out.',
-      patches: inFile('map-reduce/coordinator.ts', {
-        find: 'this.#maps.some(isOpen)',
-        replace: 'this.#maps.some((task) => isOpen(task) && task.copies === 0)',
-      }),
-    },
+    rule: 'reduce tasks begin after all maps have finished, since any map may emit any key (lecture 1)',
+    bug: 'Reduce tasks begin when all maps have been handed out.',
+    patches: inFile('map-reduce/coordinator.ts', {
+      find: 'this.#maps.some(isOpen)',
+      replace: 'this.#maps.some((task) => isOpen(task) && task.copies === 0)',
+    }),
     anomaly: 'the output counts 675 of 1200 words',
     decidedBy: ['W1: has maps 1', 'coordinator → W4: reduce 0'],
   },
@@ -95,11 +87,9 @@ export const MAPREDUCE_QUESTIONS = askedAbout({ system: wordCountWith({}), topol
       return `the job takes ${await runJob(stage)} s`;
     },
     answer: 'the job takes 0.61 s',
-    ruleOff: {
-      rule: 'with many more tasks than workers, faster workers do more of them (lecture 1, load balance)',
-      bug: 'The input has four splits, not twenty.',
-      playedOn: wordCountWith({}),
-    },
+    rule: 'with many more tasks than workers, faster workers do more of them (lecture 1, load balance)',
+    bug: 'The input has four splits, not twenty.',
+    playedOn: wordCountWith({}),
     anomaly: 'the job takes 1.33 s',
   },
 
@@ -113,11 +103,9 @@ export const MAPREDUCE_QUESTIONS = askedAbout({ system: wordCountWith({}), topol
       return `${Number(seconds) < 12 ? 'no' : 'yes'}: the job takes ${seconds} s`;
     },
     answer: 'no: the job takes 2.37 s',
-    ruleOff: {
-      rule: 'the coordinator starts a second copy of the last few tasks (lecture 1, stragglers)',
-      bug: 'Every task runs once.',
-      patches: inFile('map-reduce/coordinator.ts', { find: ' ?? straggler', replace: '' }),
-    },
+    rule: 'the coordinator starts a second copy of the last few tasks (lecture 1, stragglers)',
+    bug: 'Every task runs once.',
+    patches: inFile('map-reduce/coordinator.ts', { find: ' ?? straggler', replace: '' }),
     anomaly: 'yes: the job takes 13.21 s',
     decidedBy: ['coordinator → W3: map 1', 'W1: has maps 1'],
   },
@@ -136,14 +124,12 @@ export const MAPREDUCE_QUESTIONS = askedAbout({ system: wordCountWith({}), topol
         : `yes: ${await outputOf(stage)}`;
     },
     answer: 'yes: the output counts 1200 of 1200 words',
-    ruleOff: {
-      rule: 'a dead worker’s completed map tasks run again, since their output was on its disk (lecture 1)',
-      bug: 'A completed task never runs again.',
-      patches: inFile('map-reduce/coordinator.ts', {
-        find: 'if (task.doneAt === worker) task.doneAt = null;',
-        replace: 'void task;',
-      }),
-    },
+    rule: 'a dead worker’s completed map tasks run again, since their output was on its disk (lecture 1)',
+    bug: 'A completed task never runs again.',
+    patches: inFile('map-reduce/coordinator.ts', {
+      find: 'if (task.doneAt === worker) task.doneAt = null;',
+      replace: 'void task;',
+    }),
     anomaly: 'no: the reduces ask the dead worker forever',
     decidedBy: ['coordinator → W1: map 0', 'fetch output of map 0 (lost)'],
   },
@@ -163,14 +149,12 @@ export const MAPREDUCE_QUESTIONS = askedAbout({ system: wordCountWith({}), topol
       return outputOf(stage);
     },
     answer: 'the output counts 1200 of 1200 words',
-    ruleOff: {
-      rule: 'Map and Reduce are pure functions, so a second run gives the same output (lecture 1, fault tolerance)',
-      bug: 'Map draws random numbers.',
-      patches: inFile('map-reduce/worker.ts', {
-        find: "text.split(' ')",
-        replace: "text.split(' ').map(() => 'abcd'[Math.floor(Math.random() * 4)])",
-      }),
-    },
+    rule: 'Map and Reduce are pure functions, so a second run gives the same output (lecture 1, fault tolerance)',
+    bug: 'Map draws random numbers.',
+    patches: inFile('map-reduce/worker.ts', {
+      find: "text.split(' ')",
+      replace: "text.split(' ').map(() => 'abcd'[Math.floor(Math.random() * 4)])",
+    }),
     anomaly: 'the output counts 1192 of 1200 words',
   },
 
@@ -188,11 +172,9 @@ export const MAPREDUCE_QUESTIONS = askedAbout({ system: wordCountWith({}), topol
       return outputOf(stage);
     },
     answer: 'the output counts 1200 of 1200 words',
-    ruleOff: {
-      rule: 'each worker writes a file of its own, and an atomic rename makes one of them the output (lecture 1)',
-      bug: 'Workers write straight into the output file.',
-      patches: inFile('map-reduce/worker.ts', { find: 'const [file, to] =', replace: 'const [, to, file = to] =' }),
-    },
+    rule: 'each worker writes a file of its own, and an atomic rename makes one of them the output (lecture 1)',
+    bug: 'Workers write straight into the output file.',
+    patches: inFile('map-reduce/worker.ts', { find: 'const [file, to] =', replace: 'const [, to, file = to] =' }),
     anomaly: 'the output counts 1500 of 1200 words',
     decidedBy: ['W3 → GFS: rename to out-0', 'a,300 a,300'],
   },

@@ -20,7 +20,7 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
       return `they read ${await valueOfK(stage, two)}`;
     },
     answer: 'they read v2',
-    ruleOff: 'MC01',
+    plantedBug: 'MC01',
     anomaly: 'they read v1',
     decidedBy: ['ignored', 'set(k, v1)'],
   },
@@ -40,7 +40,7 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
       return `C1 reads ${await valueOfK(stage, one)}`;
     },
     answer: 'C1 reads v2',
-    ruleOff: 'MC02',
+    plantedBug: 'MC02',
     anomaly: 'C1 reads v1',
     decidedBy: ['DB → cluster 1: invalidate', 'set(k, v1)'],
   },
@@ -61,11 +61,9 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
       return `C2 reads ${first}, and then ${await valueOfK(stage, two)}`;
     },
     answer: 'C2 reads v2, and then v2',
-    ruleOff: {
-      rule: 'after a delete, a cold cluster ignores set()s for two seconds (lecture 16, race 2)',
-      bug: 'A cold cluster takes values at any time.',
-      patches: inFile('memcache/cache-server.ts', { find: ' || nowMs < entry.ignoresUntilMs', replace: '' }),
-    },
+    rule: 'after a delete, a cold cluster ignores set()s for two seconds (lecture 16, race 2)',
+    bug: 'A cold cluster takes values at any time.',
+    patches: inFile('memcache/cache-server.ts', { find: ' || nowMs < entry.ignoresUntilMs', replace: '' }),
     anomaly: 'C2 reads v1, and then v1',
     decidedBy: ['ignored', 'set(k, v1)'],
   },
@@ -82,7 +80,7 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
       return `C1 reads ${await valueOfK(stage, c1)}`;
     },
     answer: 'C1 reads v2',
-    ruleOff: 'MC03',
+    plantedBug: 'MC03',
     anomaly: 'C1 reads v1',
     decidedBy: ['miss, remote', 'local DB: read k'],
   },
@@ -103,11 +101,9 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
       return (await valueOfK(stage, c2)) === 'v3' ? 'yes: C2 reads its own value' : 'no: C2 reads an older value';
     },
     answer: 'yes: C2 reads its own value',
-    ruleOff: {
-      rule: 'each write has a mark of its own, which only that write clears (stricter than lecture 16, race 3)',
-      bug: 'The first write that arrives clears the marks of later ones.',
-      patches: inFile('memcache/cache-server.ts', { find: '.remote.delete(write);', replace: '.remote.clear();' }),
-    },
+    rule: 'each write has a mark of its own, which only that write clears (stricter than lecture 16, race 3)',
+    bug: 'The first write that arrives clears the marks of later ones.',
+    patches: inFile('memcache/cache-server.ts', { find: '.remote.delete(write);', replace: '.remote.clear();' }),
     anomaly: 'no: C2 reads an older value',
     decidedBy: ['miss, remote', 'gone: k remote'],
   },
@@ -124,7 +120,7 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
       return `C1 reads ${await valueOfK(stage, one)}`;
     },
     answer: 'C1 reads v2',
-    ruleOff: 'MC04',
+    plantedBug: 'MC04',
     anomaly: 'C1 reads v1',
     decidedBy: ['delete(k)', 'hit: v1'],
   },
@@ -145,7 +141,7 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
       return (await valueOfK(stage, two)) === 'v2' ? 'for some seconds' : 'until k is written again';
     },
     answer: 'for some milliseconds',
-    ruleOff: 'MC02',
+    plantedBug: 'MC02',
     anomaly: 'until k is written again',
     decidedBy: ['invalidate(k)', 'hit: v1'],
   },
@@ -166,14 +162,12 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
       return `C1 reads ${await valueOfK(stage, one)}`;
     },
     answer: 'C1 reads v2',
-    ruleOff: {
-      rule: 'deletes are sent from the database’s log until they arrive, since a missed one means unbounded staleness (lecture 16)',
-      bug: 'The database sends each delete once.',
-      patches: inFile('memcache/database.ts', {
-        find: 'callUntilAnswered(this.#runtime, cache,',
-        replace: 'this.#runtime.rpc(cache,',
-      }),
-    },
+    rule: 'deletes are sent from the database’s log until they arrive, since a missed one means unbounded staleness (lecture 16)',
+    bug: 'The database sends each delete once.',
+    patches: inFile('memcache/database.ts', {
+      find: 'callUntilAnswered(this.#runtime, cache,',
+      replace: 'this.#runtime.rpc(cache,',
+    }),
     anomaly: 'C1 reads v1',
     decidedBy: ['invalidate(k) ⇒ gone', 'invalidate(k) (lost)'],
   },
@@ -194,18 +188,16 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
       return `C1 reads ${await valueOfK(stage, one)}`;
     },
     answer: 'C1 reads v2',
-    ruleOff: {
-      rule: 'the delete comes after the write, so it also removes what others have cached meanwhile (lecture 16, Figure 1)',
-      bug: 'A client deletes the key, and then writes.',
-      patches: inFile(
-        'memcache/web-server.ts',
-        {
-          find: '    if (databases[0] !== primary[0])',
-          replace: '    await cache.delete({ key });\n    if (databases[0] !== primary[0])',
-        },
-        { find: "'Write', args);\n    await cache.delete({ key });", replace: "'Write', args);" },
-      ),
-    },
+    rule: 'the delete comes after the write, so it also removes what others have cached meanwhile (lecture 16, Figure 1)',
+    bug: 'A client deletes the key, and then writes.',
+    patches: inFile(
+      'memcache/web-server.ts',
+      {
+        find: '    if (databases[0] !== primary[0])',
+        replace: '    await cache.delete({ key });\n    if (databases[0] !== primary[0])',
+      },
+      { find: "'Write', args);\n    await cache.delete({ key });", replace: "'Write', args);" },
+    ),
     anomaly: 'C1 reads v1',
     decidedBy: ['delete(k)', 'delete(k)'],
   },
@@ -226,22 +218,20 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
       return `they read ${await valueOfK(stage, two)}`;
     },
     answer: 'they read v3',
-    ruleOff: {
-      rule: 'writers delete, because deletes have the same effect in any order, and sets do not (lecture 16, Figure 1)',
-      bug: 'A writer sets the new value in the cache.',
-      patches: [
-        {
-          file: 'memcache/web-server.ts',
-          find: "'Write', args);\n    await cache.delete({ key });",
-          replace: "'Write', args);\n    await cache.set({ key, value, lease: 'of a writer' });",
-        },
-        {
-          file: 'memcache/cache-server.ts',
-          find: 'entry.lease?.id !== lease ||',
-          replace: "(entry.lease?.id !== lease && lease !== 'of a writer') ||",
-        },
-      ],
-    },
+    rule: 'writers delete, because deletes have the same effect in any order, and sets do not (lecture 16, Figure 1)',
+    bug: 'A writer sets the new value in the cache.',
+    patches: [
+      {
+        file: 'memcache/web-server.ts',
+        find: "'Write', args);\n    await cache.delete({ key });",
+        replace: "'Write', args);\n    await cache.set({ key, value, lease: 'of a writer' });",
+      },
+      {
+        file: 'memcache/cache-server.ts',
+        find: 'entry.lease?.id !== lease ||',
+        replace: "(entry.lease?.id !== lease && lease !== 'of a writer') ||",
+      },
+    ],
     anomaly: 'they read v2',
     decidedBy: ['delete(k) (late)', 'set(k, v2) (late)'],
   },
@@ -257,14 +247,12 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
       return `${(await queriesOf(stage)) - before} of the 30 requests`;
     },
     answer: '1 of the 30 requests',
-    ruleOff: {
-      rule: 'mc gives just the first missing client a lease, and tells others to try again (lecture 16)',
-      bug: 'Everybody who misses gets a lease.',
-      patches: inFile('memcache/cache-server.ts', {
-        find: 'isPeek || (entry.lease !== undefined && nowMs < entry.lease.untilMs)',
-        replace: 'isPeek',
-      }),
-    },
+    rule: 'mc gives just the first missing client a lease, and tells others to try again (lecture 16)',
+    bug: 'Everybody who misses gets a lease.',
+    patches: inFile('memcache/cache-server.ts', {
+      find: 'isPeek || (entry.lease !== undefined && nowMs < entry.lease.untilMs)',
+      replace: 'isPeek',
+    }),
     anomaly: '30 of the 30 requests',
     decidedBy: ['try again', 'C1 → DB: read k'],
   },
@@ -284,14 +272,12 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
       return Promise.race([read, stage.sleep(5_000).then(() => 'no, everybody waits for C1')]);
     },
     answer: 'yes, after 1 s: v1',
-    ruleOff: {
-      rule: 'a lease expires (paper, section 3.2.1)',
-      bug: 'A lease lasts until its client has set the value.',
-      patches: inFile('memcache/cache-server.ts', {
-        find: 'entry.lease !== undefined && nowMs < entry.lease.untilMs',
-        replace: 'entry.lease !== undefined',
-      }),
-    },
+    rule: 'a lease expires (paper, section 3.2.1)',
+    bug: 'A lease lasts until its client has set the value.',
+    patches: inFile('memcache/cache-server.ts', {
+      find: 'entry.lease !== undefined && nowMs < entry.lease.untilMs',
+      replace: 'entry.lease !== undefined',
+    }),
     anomaly: 'no, everybody waits for C1',
     decidedBy: ['C2: miss', 'try again'],
   },
@@ -308,11 +294,9 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
       return `${queries} of the 100 reads`;
     },
     answer: '1 of the 100 reads',
-    ruleOff: {
-      rule: 'Gutter: idle servers that clients use after a server has failed (lecture 16)',
-      bug: 'There is no Gutter.',
-      playedOn: memcacheWith({ gutter: 0 }),
-    },
+    rule: 'Gutter: idle servers that clients use after a server has failed (lecture 16)',
+    bug: 'There is no Gutter.',
+    playedOn: memcacheWith({ gutter: 0 }),
     anomaly: '100 of the 100 reads',
     decidedBy: ['Gutter → C2: hit', 'C2 → DB: read k'],
   },
@@ -332,11 +316,9 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
       return `they read ${first} at first, and ${later} a second later`;
     },
     answer: 'they read v1 at first, and v2 a second later',
-    ruleOff: {
-      rule: 'values in Gutter expire quickly, so that it needs no deletes (paper, section 3.3; lecture 16, The Question)',
-      bug: 'Gutter keeps values like other caches.',
-      patches: inFile('memcache/cache-server.ts', { find: 'this.#options.expiryMs ?? Infinity', replace: 'Infinity' }),
-    },
+    rule: 'values in Gutter expire quickly, so that it needs no deletes (paper, section 3.3; lecture 16, The Question)',
+    bug: 'Gutter keeps values like other caches.',
+    patches: inFile('memcache/cache-server.ts', { find: 'this.#options.expiryMs ?? Infinity', replace: 'Infinity' }),
     anomaly: 'they read v1 at first, and v1 a second later',
     decidedBy: ['Gutter → C2: miss', 'Gutter → C2: hit: v1'],
   },
@@ -357,11 +339,9 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
       return `it gets ${(await queriesOf(stage)) - before} queries`;
     },
     answer: 'it gets 0 queries',
-    ruleOff: {
-      rule: 'clients of a new cluster first get() from an existing one (lecture 16)',
-      bug: 'The new cluster is used like any other.',
-      playedOn: memcacheWith({ clusters: 2 }),
-    },
+    rule: 'clients of a new cluster first get() from an existing one (lecture 16)',
+    bug: 'The new cluster is used like any other.',
+    playedOn: memcacheWith({ clusters: 2 }),
     anomaly: 'it gets 50 queries',
     decidedBy: ['C2 → cluster 1: get', 'C2 → DB: read'],
   },
@@ -382,11 +362,9 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
       return `${Math.max(...gets)} of the 60 gets`;
     },
     answer: '30 of the 60 gets',
-    ruleOff: {
-      rule: 'adding mc servers to a cluster does not help single popular keys, replicating does (lecture 16)',
-      bug: 'The same cluster has twice as many servers.',
-      playedOn: { ...memcache, deploy: (deployment, clients) => memcache.deploy(deployment, clients, 4) },
-    },
+    rule: 'adding mc servers to a cluster does not help single popular keys, replicating does (lecture 16)',
+    bug: 'The same cluster has twice as many servers.',
+    playedOn: { ...memcache, deploy: (deployment, clients) => memcache.deploy(deployment, clients, 4) },
     anomaly: '60 of the 60 gets',
   },
 
@@ -404,11 +382,9 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
       return `${repliers.size} servers answer the web server at the same moment`;
     },
     answer: '2 servers answer the web server at the same moment',
-    ruleOff: {
-      rule: 'small clusters limit in-cast: a request talks to the servers of one cluster only (lecture 16)',
-      bug: 'The keys are partitioned over all eight servers.',
-      playedOn: { ...memcache, deploy: (deployment, clients) => memcache.deploy(deployment, clients, 8) },
-    },
+    rule: 'small clusters limit in-cast: a request talks to the servers of one cluster only (lecture 16)',
+    bug: 'The keys are partitioned over all eight servers.',
+    playedOn: { ...memcache, deploy: (deployment, clients) => memcache.deploy(deployment, clients, 8) },
     anomaly: '8 servers answer the web server at the same moment',
   },
 
@@ -427,11 +403,9 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
       return `there are ${(await countersOf(stage)).reduce((sum, { values }) => sum + values, 0)} copies`;
     },
     answer: 'there are 20 copies',
-    ruleOff: {
-      rule: 'a regional pool is shared by all clusters, for objects that do not need many copies (lecture 16)',
-      bug: 'Every cluster caches everything.',
-      playedOn: memcacheWith({ clusters: 2, regionalPool: 0 }),
-    },
+    rule: 'a regional pool is shared by all clusters, for objects that do not need many copies (lecture 16)',
+    bug: 'Every cluster caches everything.',
+    playedOn: memcacheWith({ clusters: 2, regionalPool: 0 }),
     anomaly: 'there are 40 copies',
   },
 ]);

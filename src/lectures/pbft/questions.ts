@@ -20,7 +20,7 @@ export const PBFT_QUESTIONS = askedAbout({ system: pbft, topology: rack }, [
       return `C1 reads ${(await stage.read(C1, 'x')).x}`;
     },
     answer: 'C1 reads 1',
-    ruleOff: 'PB01',
+    plantedBug: 'PB01',
     anomaly: 'C1 reads a lie',
     decidedBy: ['reply: 1', 'reply: a lie'],
   },
@@ -36,7 +36,7 @@ export const PBFT_QUESTIONS = askedAbout({ system: pbft, topology: rack }, [
       return `C1 reads ${(await stage.read(C1, 'x')).x}`;
     },
     answer: 'C1 reads 1',
-    ruleOff: 'PB02',
+    plantedBug: 'PB02',
     anomaly: 'C1 reads a forgery',
     decidedBy: ['new-view 1', 'x = a forgery'],
   },
@@ -48,15 +48,13 @@ export const PBFT_QUESTIONS = askedAbout({ system: pbft, topology: rack }, [
     whatIf: true,
     play: tellTwoExplanations,
     answer: 'only one story is executed',
-    ruleOff: {
-      rule: 'backups compare what they were told: a request needs 2f matching prepares (PBFT, section 4.2)',
-      bug: 'A replica executes a request as soon as it has the pre-prepare.',
-      patches: inFile(
-        'pbft/replica.ts',
-        { find: 'commits.length < this.#group.quorum || ', replace: '' },
-        { find: 'if (prepares.length < this.#group.quorum - 1) return;', replace: '' },
-      ),
-    },
+    rule: 'backups compare what they were told: a request needs 2f matching prepares (PBFT, section 4.2)',
+    bug: 'A replica executes a request as soon as it has the pre-prepare.',
+    patches: inFile(
+      'pbft/replica.ts',
+      { find: 'commits.length < this.#group.quorum || ', replace: '' },
+      { find: 'if (prepares.length < this.#group.quorum - 1) return;', replace: '' },
+    ),
     anomaly: 'honest replicas execute different things as number 1',
     decidedBy: ['pre-prepare #1: no-op', 'pre-prepare #1: no-op'],
   },
@@ -68,11 +66,9 @@ export const PBFT_QUESTIONS = askedAbout({ system: pbft, topology: rack }, [
     whatIf: true,
     play: tellTwoExplanations,
     answer: 'only one story is executed',
-    ruleOff: {
-      rule: 'tolerating f Byzantine replicas takes 3f + 1, so that any two quorums share an honest one (PBFT, section 3)',
-      bug: 'There are three replicas, so two quorums may share only the liar.',
-      playedOn: { ...pbft, deploy: (deployment, clients) => pbft.deploy(deployment, clients, 3) },
-    },
+    rule: 'tolerating f Byzantine replicas takes 3f + 1, so that any two quorums share an honest one (PBFT, section 3)',
+    bug: 'There are three replicas, so two quorums may share only the liar.',
+    playedOn: { ...pbft, deploy: (deployment, clients) => pbft.deploy(deployment, clients, 3) },
     anomaly: 'honest replicas execute different things as number 1',
     decidedBy: ['R3 → R1: prepare', 'R0 → R2: pre-prepare'],
   },
@@ -91,11 +87,9 @@ export const PBFT_QUESTIONS = askedAbout({ system: pbft, topology: rack }, [
         : `yes, in view ${(await inspect(stage, R1)).view}`;
     },
     answer: 'yes, in view 1',
-    ruleOff: {
-      rule: 'a client that waits tells all replicas, and they replace a primary that does nothing (PBFT, section 4.1)',
-      bug: 'A client asks the primary alone.',
-      patches: inFile('pbft/client.ts', { find: '; asked = replicas)', replace: '; )' }),
-    },
+    rule: 'a client that waits tells all replicas, and they replace a primary that does nothing (PBFT, section 4.1)',
+    bug: 'A client asks the primary alone.',
+    patches: inFile('pbft/client.ts', { find: '; asked = replicas)', replace: '; )' }),
     anomaly: 'no: the backups never hear of it',
     decidedBy: ['C1 → R1: request', 'C1 → R0: request'],
   },
@@ -111,11 +105,9 @@ export const PBFT_QUESTIONS = askedAbout({ system: pbft, topology: rack }, [
       return view === 0 ? 'no: they stay in view 0' : 'yes: one liar can depose a primary';
     },
     answer: 'no: they stay in view 0',
-    ruleOff: {
-      rule: 'a replica joins a view change only when f + 1 others ask for it (PBFT, section 4.5.2)',
-      bug: 'A replica joins any view change.',
-      patches: inFile('pbft/replica.ts', { find: 'later.length > this.#group.f', replace: 'later.length > 0' }),
-    },
+    rule: 'a replica joins a view change only when f + 1 others ask for it (PBFT, section 4.5.2)',
+    bug: 'A replica joins any view change.',
+    patches: inFile('pbft/replica.ts', { find: 'later.length > this.#group.f', replace: 'later.length > 0' }),
     anomaly: 'yes: one liar can depose a primary',
     decidedBy: ['R3 → R0: view-change 1', 'R3 → R0: view-change 1'],
   },
@@ -148,11 +140,9 @@ export const PBFT_QUESTIONS = askedAbout({ system: pbft, topology: rack }, [
       return `R1 ends with x = ${(await inspect(stage, R1)).registers.x}, and R3 with x = ${x}`;
     },
     answer: 'R1 ends with x = A, and R3 with x = A',
-    ruleOff: {
-      rule: 'a replica executes only after 2f + 1 commits, so that every view change hears of the request (PBFT, section 4.2)',
-      bug: 'A replica executes a request as soon as it is prepared.',
-      patches: inFile('pbft/replica.ts', { find: 'commits.length < this.#group.quorum || ', replace: '' }),
-    },
+    rule: 'a replica executes only after 2f + 1 commits, so that every view change hears of the request (PBFT, section 4.2)',
+    bug: 'A replica executes a request as soon as it is prepared.',
+    patches: inFile('pbft/replica.ts', { find: 'commits.length < this.#group.quorum || ', replace: '' }),
     anomaly: 'R1 ends with x = A, and R3 with x = B',
     decidedBy: ['R3: 1 executed', 'R3: 1 executed'],
   },
@@ -177,14 +167,12 @@ export const PBFT_QUESTIONS = askedAbout({ system: pbft, topology: rack }, [
       return registers.x === '1' ? `yes, in view ${view}` : 'no: R3 goes on without it';
     },
     answer: 'yes, in view 2',
-    ruleOff: {
-      rule: 'backups compute from the signed view changes what a new view must contain (PBFT, section 4.4)',
-      bug: 'Backups believe the list of the new primary.',
-      patches: inFile('pbft/group.ts', {
-        find: 'if (digestOf(offered) !== digestOf(carriedOver(viewChanges))) return false;',
-        replace: '',
-      }),
-    },
+    rule: 'backups compute from the signed view changes what a new view must contain (PBFT, section 4.4)',
+    bug: 'Backups believe the list of the new primary.',
+    patches: inFile('pbft/group.ts', {
+      find: 'if (digestOf(offered) !== digestOf(carriedOver(viewChanges))) return false;',
+      replace: '',
+    }),
     anomaly: 'no: R3 goes on without it',
     decidedBy: ['new-view 2', 'R3: new-view 1'],
   },

@@ -16,11 +16,9 @@ export const DEBUGGING_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: tr
         : 'none: a leader is elected';
     },
     answer: 'none: a leader is elected',
-    ruleOff: {
-      rule: 'a candidate’s log must be at least as up to date as the voter’s, so an equal log will do (paper, Figure 2)',
-      bug: 'An equal log gets no vote.',
-      patches: changedRaft('R08'),
-    },
+    rule: 'a candidate’s log must be at least as up to date as the voter’s, so an equal log will do (paper, Figure 2)',
+    bug: 'An equal log gets no vote.',
+    patches: changedRaft('R08'),
     anomaly: 'terms go up and up, and nobody gets a vote',
     decidedBy: ['S1 → S2: vote', 'S1 → S2: no vote'],
   },
@@ -38,11 +36,9 @@ export const DEBUGGING_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: tr
         : 'another server is elected';
     },
     answer: 'another server is elected',
-    ruleOff: {
-      rule: 'votedFor belongs to one term, and is reset in the next (paper, Figure 2)',
-      bug: 'The vote of an old term still binds a server.',
-      patches: changedRaft('R05'),
-    },
+    rule: 'votedFor belongs to one term, and is reset in the next (paper, Figure 2)',
+    bug: 'The vote of an old term still binds a server.',
+    patches: changedRaft('R05'),
     anomaly: 'no second leader is elected',
     decidedBy: ['S3 → S2: vote', 'S3 → S2: no vote'],
   },
@@ -62,11 +58,9 @@ export const DEBUGGING_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: tr
       return leaders.length === 1 ? `one leader, ${leaders}` : `two leaders in one term, ${leaders.join(' and ')}`;
     },
     answer: 'one leader, S1',
-    ruleOff: {
-      rule: 'a server has one vote per term, whatever the candidate’s id (paper, section 5.2)',
-      bug: 'A vote for server 0 counts as none.',
-      patches: changedRaft('R55'),
-    },
+    rule: 'a server has one vote per term, whatever the candidate’s id (paper, section 5.2)',
+    bug: 'A vote for server 0 counts as none.',
+    patches: changedRaft('R55'),
     anomaly: 'two leaders in one term, S1 and S3',
     decidedBy: ['S2 → S3: no vote', 'S2 → S3: vote'],
   },
@@ -86,11 +80,9 @@ export const DEBUGGING_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: tr
       return (await group.view('S1')).isLeader ? 'yes: it counts the vote of S2 twice' : 'no: it has two votes of five';
     },
     answer: 'no: it has two votes of five',
-    ruleOff: {
-      rule: 'a majority counts distinct servers (paper, section 5.2)',
-      bug: 'Every reply with a vote counts.',
-      patches: changedRaft('R40'),
-    },
+    rule: 'a majority counts distinct servers (paper, section 5.2)',
+    bug: 'Every reply with a vote counts.',
+    patches: changedRaft('R40'),
     anomaly: 'yes: it counts the vote of S2 twice',
     decidedBy: ['S2 → S1: vote (late)', '⇒ LEADER'],
   },

@@ -23,11 +23,9 @@ export const ELECTION_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: tru
         : `split brain: ${working} leaders each execute a command of their own`;
     },
     answer: 'neither has a majority, so both wait',
-    ruleOff: {
-      rule: 'nothing happens without a majority of all servers, dead or alive (lecture 5, majority vote)',
-      bug: 'One of two servers is enough.',
-      patches: changedRaft('minority-suffices'),
-    },
+    rule: 'nothing happens without a majority of all servers, dead or alive (lecture 5, majority vote)',
+    bug: 'One of two servers is enough.',
+    patches: changedRaft('minority-suffices'),
     anomaly: 'split brain: 2 leaders each execute a command of their own',
     decidedBy: ['RequestVote, term 1 (lost)', 'S1: term 1, LEADER'],
   },
@@ -46,11 +44,9 @@ export const ELECTION_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: tru
         : 'no: it waits for the dead servers';
     },
     answer: 'yes: three of five are enough',
-    ruleOff: {
-      rule: 'a leader proceeds as soon as it has a majority, so 2f+1 servers tolerate f failures (lecture 5)',
-      bug: 'The leader waits for all servers.',
-      patches: changedRaft('all-must-agree'),
-    },
+    rule: 'a leader proceeds as soon as it has a majority, so 2f+1 servers tolerate f failures (lecture 5)',
+    bug: 'The leader waits for all servers.',
+    patches: changedRaft('all-must-agree'),
     anomaly: 'no: it waits for the dead servers',
     decidedBy: ['S1: executed 1', 'S1 → S4: AppendEntries'],
   },
@@ -70,11 +66,9 @@ export const ELECTION_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: tru
       return `C1 ${told === 'ok' ? 'is told “ok”' : `gets ${told}`}, and x is ${x || 'empty'}`;
     },
     answer: 'C1 gets no answer, and x is empty',
-    ruleOff: {
-      rule: 'the service answers only when the command is committed and comes up the apply channel (lecture 5, Start)',
-      bug: 'A put is confirmed when it is in the leader’s own log.',
-      patches: changedRaft('K02'),
-    },
+    rule: 'the service answers only when the command is committed and comes up the apply channel (lecture 5, Start)',
+    bug: 'A put is confirmed when it is in the leader’s own log.',
+    patches: changedRaft('K02'),
     anomaly: 'C1 is told “ok”, and x is empty',
     decidedBy: ['no answer', 'S1 → C1: OK'],
   },
@@ -97,11 +91,9 @@ export const ELECTION_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: tru
       return `as entry 1, S2 executes that of term ${s2.executed[0]}, and S3 that of term ${s3.executed[0]}`;
     },
     answer: 'as entry 1, S2 executes that of term 2, and S3 that of term 2',
-    ruleOff: {
-      rule: 'followers execute an entry once the leader says that it is committed (lecture 5)',
-      bug: 'A follower executes whatever it appends.',
-      patches: changedRaft('executes-at-once'),
-    },
+    rule: 'followers execute an entry once the leader says that it is committed (lecture 5)',
+    bug: 'A follower executes whatever it appends.',
+    patches: changedRaft('executes-at-once'),
     anomaly: 'as entry 1, S2 executes that of term 1, and S3 that of term 2',
     decidedBy: ['S1 → S2: AppendEntries', 'S1 → S2: AppendEntries'],
   },
@@ -122,11 +114,9 @@ export const ELECTION_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: tru
         : `yes: ${leaders.join(' and ')} both lead`;
     },
     answer: 'no: only S1 gets the vote of S2',
-    ruleOff: {
-      rule: 'a server has one vote per term, and any two majorities share a server (lecture 5)',
-      bug: 'A server votes for every candidate that asks.',
-      patches: changedRaft('R01'),
-    },
+    rule: 'a server has one vote per term, and any two majorities share a server (lecture 5)',
+    bug: 'A server votes for every candidate that asks.',
+    patches: changedRaft('R01'),
     anomaly: 'yes: S1 and S3 both lead',
     decidedBy: ['S2 → S3: no vote', 'S2 → S3: vote'],
   },
@@ -146,11 +136,9 @@ export const ELECTION_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: tru
       return leaders.length === 1 ? `no: ${leaders} leads now` : `yes: ${leaders.join(' and ')} both lead`;
     },
     answer: 'no: S2 leads now',
-    ruleOff: {
-      rule: 'a server that sees a higher term becomes a follower (lecture 5: slow but safe)',
-      bug: 'A server adopts a higher term, and keeps its role.',
-      patches: changedRaft('R09'),
-    },
+    rule: 'a server that sees a higher term becomes a follower (lecture 5: slow but safe)',
+    bug: 'A server adopts a higher term, and keeps its role.',
+    patches: changedRaft('R09'),
     anomaly: 'yes: S1 and S2 both lead',
     decidedBy: ['S2 → S1: RequestVote', 'S2 → S1: RequestVote'],
   },
@@ -168,11 +156,9 @@ export const ELECTION_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: tru
         : `yes: in term ${(await group.view(leader)).term}, after another timeout`;
     },
     answer: 'yes: in term 2, after another timeout',
-    ruleOff: {
-      rule: 'a failed election leads to another timeout, and to an election for a new term (lecture 5)',
-      bug: 'A candidate has no timeout.',
-      patches: changedRaft('one-election'),
-    },
+    rule: 'a failed election leads to another timeout, and to an election for a new term (lecture 5)',
+    bug: 'A candidate has no timeout.',
+    patches: changedRaft('one-election'),
     anomaly: 'no: all three stay candidates',
     decidedBy: ['S3: term 2', 'no vote'],
   },
@@ -190,11 +176,9 @@ export const ELECTION_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: tru
         : `one server is first, and wins term ${term}`;
     },
     answer: 'one server is first, and wins term 1',
-    ruleOff: {
-      rule: 'a random part in each timeout breaks the symmetry (lecture 5, split votes)',
-      bug: 'Every timeout is 600 ms.',
-      patches: changedRaft('R13'),
-    },
+    rule: 'a random part in each timeout breaks the symmetry (lecture 5, split votes)',
+    bug: 'Every timeout is 600 ms.',
+    patches: changedRaft('R13'),
     anomaly: 'the vote splits every time: no leader after 5 elections',
     decidedBy: ['S2 → S1: RequestVote', 'S2 → S1: no vote'],
   },
@@ -211,11 +195,9 @@ export const ELECTION_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: tru
       return elections === 0 ? 'S1 stays the leader' : `there are ${elections} needless elections`;
     },
     answer: 'S1 stays the leader',
-    ruleOff: {
-      rule: 'heartbeats suppress elections, so they must come more often than the election timeout (lecture 5)',
-      bug: 'Heartbeats come every second, not every 100 ms.',
-      patches: changedRaft('rare-heartbeats'),
-    },
+    rule: 'heartbeats suppress elections, so they must come more often than the election timeout (lecture 5)',
+    bug: 'Heartbeats come every second, not every 100 ms.',
+    patches: changedRaft('rare-heartbeats'),
     anomaly: 'there are 5 needless elections',
     decidedBy: ['S1 → S2: heartbeat', 'S2: term 2'],
   },
@@ -241,11 +223,9 @@ export const ELECTION_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: tru
         : 'a needless election deposes the leader';
     },
     answer: 'nothing happens: the next heartbeat is in time',
-    ruleOff: {
-      rule: 'the election timeout is at least a few heartbeat intervals (lecture 5)',
-      bug: 'The timeout is shorter than two heartbeat intervals.',
-      patches: changedRaft('short-timeout'),
-    },
+    rule: 'the election timeout is at least a few heartbeat intervals (lecture 5)',
+    bug: 'The timeout is shorter than two heartbeat intervals.',
+    patches: changedRaft('short-timeout'),
     anomaly: 'a needless election deposes the leader',
     decidedBy: [/S2 → S1: heartbeat$/, 'S1: term 2'],
   },
@@ -265,11 +245,9 @@ export const ELECTION_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: tru
       return `the service stands still for ${waitedS} s`;
     },
     answer: 'the service stands still for 0.4 s',
-    ruleOff: {
-      rule: 'the election timeout is short enough to react quickly to a failure (lecture 5)',
-      bug: 'The timeout is 10 to 20 s, not 400 to 800 ms.',
-      patches: changedRaft('long-timeout'),
-    },
+    rule: 'the election timeout is short enough to react quickly to a failure (lecture 5)',
+    bug: 'The timeout is 10 to 20 s, not 400 to 800 ms.',
+    patches: changedRaft('long-timeout'),
     anomaly: 'the service stands still for 10.2 s',
     decidedBy: ['since the crash', 'since the crash'],
   },
@@ -289,11 +267,9 @@ export const ELECTION_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: tru
         : 'yes: two leaders execute different commands';
     },
     answer: 'no: the command stays in its log, uncommitted',
-    ruleOff: {
-      rule: 'an old leader cannot get a majority of replies, so it commits nothing (lecture 5)',
-      bug: 'Two of five servers count as a majority.',
-      patches: changedRaft('minority-suffices'),
-    },
+    rule: 'an old leader cannot get a majority of replies, so it commits nothing (lecture 5)',
+    bug: 'Two of five servers count as a majority.',
+    patches: changedRaft('minority-suffices'),
     anomaly: 'yes: two leaders execute different commands',
     decidedBy: ['S1 → S2: AppendEntries', 'S1: executed 1'],
   },
@@ -315,11 +291,9 @@ export const ELECTION_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: tru
         : 'yes: S3 refuses its heartbeat, and it steps down';
     },
     answer: 'yes: S3 refuses its heartbeat, and it steps down',
-    ruleOff: {
-      rule: 'an old leader sees the new term in a reply to AppendEntries (lecture 5)',
-      bug: 'A leader does not look at the term in replies.',
-      patches: changedRaft('R38'),
-    },
+    rule: 'an old leader sees the new term in a reply to AppendEntries (lecture 5)',
+    bug: 'A leader does not look at the term in replies.',
+    patches: changedRaft('R38'),
     anomaly: 'no: it still believes that it leads',
     decidedBy: ['S3 → S1: refused', 'S3 → S1: refused'],
   },

@@ -20,11 +20,9 @@ export const LAB_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMil
         : 'not before the slow S2 has answered';
     },
     answer: 'at once, with the reply of S3',
-    ruleOff: {
-      rule: 'RPCs go out in parallel, so a slow minority delays nothing (paper, section 5.1)',
-      bug: 'The leader waits for each call before it makes the next one.',
-      patches: changedRaft('R37'),
-    },
+    rule: 'RPCs go out in parallel, so a slow minority delays nothing (paper, section 5.1)',
+    bug: 'The leader waits for each call before it makes the next one.',
+    patches: changedRaft('R37'),
     anomaly: 'not before the slow S2 has answered',
     decidedBy: ['S1 → S3: AppendEntries', 'S1 → S2: AppendEntries'],
   },
@@ -44,11 +42,9 @@ export const LAB_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMil
       return 'the others never time out, so there is no leader';
     },
     answer: 'another server times out, and wins',
-    ruleOff: {
-      rule: 'only the current leader’s AppendEntries or a granted vote restarts a follower’s timer (paper, Figure 2)',
-      bug: 'Any RequestVote restarts the timer.',
-      patches: changedRaft('R11'),
-    },
+    rule: 'only the current leader’s AppendEntries or a granted vote restarts a follower’s timer (paper, Figure 2)',
+    bug: 'Any RequestVote restarts the timer.',
+    patches: changedRaft('R11'),
     anomaly: 'the others never time out, so there is no leader',
     decidedBy: ['S2: term 4, voted S2', 'S3: term 4'],
   },
@@ -73,11 +69,9 @@ export const LAB_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMil
         : `${leaders.join(' and ')} both lead term 2`;
     },
     answer: 'S1 ignores the vote, and only S3 leads',
-    ruleOff: {
-      rule: 'a vote counts only in the term in which it was asked for (paper, section 5.2)',
-      bug: 'A late vote counts in the current election.',
-      patches: changedRaft('R41'),
-    },
+    rule: 'a vote counts only in the term in which it was asked for (paper, section 5.2)',
+    bug: 'A late vote counts in the current election.',
+    patches: changedRaft('R41'),
     anomaly: 'S1 and S3 both lead term 2',
     decidedBy: ['vote (late)', 'vote (late)'],
   },
@@ -101,11 +95,9 @@ export const LAB_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMil
         : `S1 executes the leader’s entry of term ${term}`;
     },
     answer: 'S1 executes the leader’s entry of term 2',
-    ruleOff: {
-      rule: 'a heartbeat is an AppendEntries like any other, and commits only what it has matched (paper, Figure 2)',
-      bug: 'A heartbeat always succeeds, and its leaderCommit counts for the whole log.',
-      patches: changedRaft('R16'),
-    },
+    rule: 'a heartbeat is an AppendEntries like any other, and commits only what it has matched (paper, Figure 2)',
+    bug: 'A heartbeat always succeeds, and its leaderCommit counts for the whole log.',
+    patches: changedRaft('R16'),
     anomaly: 'S1 executes its own entry, which was never committed',
     decidedBy: ['S2 → S1: AppendEntries [2]', 'S2 → S1: heartbeat ⇒ executed 1'],
   },
@@ -128,11 +120,9 @@ export const LAB_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMil
         : 'S2 throws away entry 2, which is committed';
     },
     answer: 'S2 keeps both entries',
-    ruleOff: {
-      rule: 'a follower deletes entries only if they conflict with new ones (paper, Figure 2, step 3)',
-      bug: 'A follower replaces everything after prevLogIndex.',
-      patches: changedRaft('R19'),
-    },
+    rule: 'a follower deletes entries only if they conflict with new ones (paper, Figure 2, step 3)',
+    bug: 'A follower replaces everything after prevLogIndex.',
+    patches: changedRaft('R19'),
     anomaly: 'S2 throws away entry 2, which is committed',
     decidedBy: ['at 1 (a copy)', 'at 1 (a copy)'],
   },
@@ -155,11 +145,9 @@ export const LAB_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMil
         : `S1 commits entry ${executed.length} only`;
     },
     answer: 'S1 commits entry 1 only',
-    ruleOff: {
-      rule: 'a reply acknowledges prevLogIndex plus the entries that were sent (paper, Figure 2)',
-      bug: 'A reply acknowledges the leader’s whole log.',
-      patches: changedRaft('R22'),
-    },
+    rule: 'a reply acknowledges prevLogIndex plus the entries that were sent (paper, Figure 2)',
+    bug: 'A reply acknowledges the leader’s whole log.',
+    patches: changedRaft('R22'),
     anomaly: 'S1 commits entry 2, which nobody else has',
     decidedBy: ['reply (late)', 'reply (late)'],
   },

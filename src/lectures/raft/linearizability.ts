@@ -21,11 +21,9 @@ export const LINEARIZABILITY_QUESTIONS = askedAbout({ system: raftWith({ clients
       return history.verdict();
     },
     answer: 'yes: the history with Rx1 and then Rx2 is linearizable',
-    ruleOff: {
-      rule: 'an operation may take effect at any moment between request and reply, here in the order Wx1 Rx1 Wx2 Rx2 (lecture 7, history 1)',
-      bug: 'A wrong definition orders operations by their invocation times.',
-      playedOn: judgedAt('callAtMs', raftWith({ clients: 3 })),
-    },
+    rule: 'an operation may take effect at any moment between request and reply, here in the order Wx1 Rx1 Wx2 Rx2 (lecture 7, history 1)',
+    bug: 'A wrong definition orders operations by their invocation times.',
+    playedOn: judgedAt('callAtMs', raftWith({ clients: 3 })),
     anomaly: 'no: the history with Rx1 and then Rx2 is not linearizable',
   },
 
@@ -47,11 +45,9 @@ export const LINEARIZABILITY_QUESTIONS = askedAbout({ system: raftWith({ clients
       return history.verdict();
     },
     answer: 'yes: the history with Rx2 and then Rx2 is linearizable',
-    ruleOff: {
-      rule: 'gets go through the log, so once a read has seen a write, all later reads do (lecture 7, history 2)',
-      bug: 'Every server answers gets from its own table. That makes a cycle: Wx2 before Rx2 before Rx1 before Wx2.',
-      patches: changedRaft('followers-answer'),
-    },
+    rule: 'gets go through the log, so once a read has seen a write, all later reads do (lecture 7, history 2)',
+    bug: 'Every server answers gets from its own table. That makes a cycle: Wx2 before Rx2 before Rx1 before Wx2.',
+    patches: changedRaft('followers-answer'),
     anomaly: 'no: the history with Rx2 and then Rx1 is not linearizable',
     decidedBy: ['S3 → C3: ErrWrongLeader', 'S3 → C3: 1'],
   },
@@ -73,11 +69,9 @@ export const LINEARIZABILITY_QUESTIONS = askedAbout({ system: raftWith({ clients
       return history.verdict();
     },
     answer: 'yes: the history with Rx2 and then Rx1 is linearizable',
-    ruleOff: {
-      rule: 'a service may choose either order for concurrent writes, here Wx0 Wx2 Rx2 Wx1 Rx1 (lecture 7, history 3)',
-      bug: 'A wrong definition orders operations by their invocation times.',
-      playedOn: judgedAt('callAtMs', raftWith({ clients: 3 })),
-    },
+    rule: 'a service may choose either order for concurrent writes, here Wx0 Wx2 Rx2 Wx1 Rx1 (lecture 7, history 3)',
+    bug: 'A wrong definition orders operations by their invocation times.',
+    playedOn: judgedAt('callAtMs', raftWith({ clients: 3 })),
     anomaly: 'no: the history with Rx2 and then Rx1 is not linearizable',
   },
 
@@ -95,11 +89,9 @@ export const LINEARIZABILITY_QUESTIONS = askedAbout({ system: raftWith({ clients
       return history.verdict();
     },
     answer: 'yes: the history with Rx2 is linearizable',
-    ruleOff: {
-      rule: 'gets go through the log, so they never see a replica that lags (lecture 7, history 5)',
-      bug: 'Every server answers gets from its own table. Rx1 comes after Wx2 by its time, but before it by its value.',
-      patches: changedRaft('followers-answer'),
-    },
+    rule: 'gets go through the log, so they never see a replica that lags (lecture 7, history 5)',
+    bug: 'Every server answers gets from its own table. Rx1 comes after Wx2 by its time, but before it by its value.',
+    patches: changedRaft('followers-answer'),
     anomaly: 'no: the history with Rx1 is not linearizable',
     decidedBy: ['S3 → C2: ErrWrongLeader', 'S3 → C2: 1'],
   },
@@ -118,11 +110,9 @@ export const LINEARIZABILITY_QUESTIONS = askedAbout({ system: raftWith({ clients
       return history.verdict();
     },
     answer: 'yes: the history with Rx3 is linearizable',
-    ruleOff: {
-      rule: 'an operation may take effect at any moment between request and reply, here in the order Wx3 Rx3 Wx4 (lecture 7, history 6)',
-      bug: 'A wrong definition orders operations by their response times.',
-      playedOn: judgedAt('returnAtMs', raftWith({ clients: 3 })),
-    },
+    rule: 'an operation may take effect at any moment between request and reply, here in the order Wx3 Rx3 Wx4 (lecture 7, history 6)',
+    bug: 'A wrong definition orders operations by their response times.',
+    playedOn: judgedAt('returnAtMs', raftWith({ clients: 3 })),
     anomaly: 'no: the history with Rx3 is not linearizable',
     decidedBy: ['3 (late)', '3 (late)'],
   },
@@ -144,11 +134,9 @@ export const LINEARIZABILITY_QUESTIONS = askedAbout({ system: raftWith({ clients
       return `${x === 'a' ? 'no' : 'yes'}: x is “${x}”`;
     },
     answer: 'no: x is “a”',
-    ruleOff: {
-      rule: 'the request’s id is in the log, and every replica fills its duplicate table as it executes (lecture 7)',
-      bug: 'Replicas keep no duplicate table.',
-      patches: changedRaft('no-duplicate-table'),
-    },
+    rule: 'the request’s id is in the log, and every replica fills its duplicate table as it executes (lecture 7)',
+    bug: 'Replicas keep no duplicate table.',
+    patches: changedRaft('no-duplicate-table'),
     anomaly: 'yes: x is “aa”',
     decidedBy: ['C1 → S2: append', 'C1 → S2: append'],
   },
@@ -165,11 +153,9 @@ export const LINEARIZABILITY_QUESTIONS = askedAbout({ system: raftWith({ clients
       return `${x === 'a' ? 'no' : 'yes'}: x is “${x}”`;
     },
     answer: 'no: x is “a”',
-    ruleOff: {
-      rule: 'the service checks the duplicate table when a command arrives on the apply channel (lecture 7)',
-      bug: 'The service checks only when a request arrives.',
-      patches: changedRaft('K03'),
-    },
+    rule: 'the service checks the duplicate table when a command arrives on the apply channel (lecture 7)',
+    bug: 'The service checks only when a request arrives.',
+    patches: changedRaft('K03'),
     anomaly: 'yes: x is “aa”',
   },
 
@@ -190,11 +176,9 @@ export const LINEARIZABILITY_QUESTIONS = askedAbout({ system: raftWith({ clients
       return `${x === 'a' ? 'no' : 'yes'}: x is “${x}”`;
     },
     answer: 'no: x is “a”',
-    ruleOff: {
-      rule: 'a snapshot contains the duplicate table (lecture 7)',
-      bug: 'A snapshot has only keys and values.',
-      patches: changedRaft('K04'),
-    },
+    rule: 'a snapshot contains the duplicate table (lecture 7)',
+    bug: 'A snapshot has only keys and values.',
+    patches: changedRaft('K04'),
     anomaly: 'yes: x is “aa”',
     decidedBy: ['C1 → S2: append', 'C1 → S2: append'],
   },
@@ -216,11 +200,9 @@ export const LINEARIZABILITY_QUESTIONS = askedAbout({ system: raftWith({ clients
       return x === '1' ? 'C2 reads the stale x = 1' : `C2 gets ${x} from S1`;
     },
     answer: 'C2 gets no answer from S1',
-    ruleOff: {
-      rule: 'a get is committed like a put, which proves that the server still leads (lecture 7, read-only operations)',
-      bug: 'A server that believes it is leader answers gets locally.',
-      patches: changedRaft('K01'),
-    },
+    rule: 'a get is committed like a put, which proves that the server still leads (lecture 7, read-only operations)',
+    bug: 'A server that believes it is leader answers gets locally.',
+    patches: changedRaft('K01'),
     anomaly: 'C2 reads the stale x = 1',
     decidedBy: ['C2 → S1: get x', 'S1 → C2: 1'],
   },

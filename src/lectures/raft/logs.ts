@@ -43,11 +43,9 @@ export const LOG_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMil
       return `S2 has ${(await group.view('S2')).log.join(' ')}, and the leader ${(await group.view('S3')).log.join(' ')}`;
     },
     answer: 'S2 has 3 3 5 6, and the leader 3 3 5 6',
-    ruleOff: {
-      rule: 'a follower rejects entries unless prevLogTerm matches, and the leader backs up until it does (lecture 7)',
-      bug: 'A follower does not compare prevLogTerm.',
-      patches: changedRaft('R59'),
-    },
+    rule: 'a follower rejects entries unless prevLogTerm matches, and the leader backs up until it does (lecture 7)',
+    bug: 'A follower does not compare prevLogTerm.',
+    patches: changedRaft('R59'),
     anomaly: 'S2 has 3 3 4 6, and the leader 3 3 5 6',
     decidedBy: ['S2 → S3: refused', '⇒ log 3 3 4 6'],
   },
@@ -66,11 +64,9 @@ export const LOG_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMil
       return `S1 ${isLeader ? 'wins' : 'loses'}, and the entry of term 8 ${log.includes(8) ? 'stays' : 'is overwritten'}`;
     },
     answer: 'S1 loses, and the entry of term 8 stays',
-    ruleOff: {
-      rule: 'the log with the higher last term is more up to date, whatever its length (lecture 7, election restriction)',
-      bug: 'Voters compare the lengths of logs.',
-      patches: changedRaft('R07'),
-    },
+    rule: 'the log with the higher last term is more up to date, whatever its length (lecture 7, election restriction)',
+    bug: 'Voters compare the lengths of logs.',
+    patches: changedRaft('R07'),
     anomaly: 'S1 wins, and the entry of term 8 is overwritten',
     decidedBy: ['S2 → S1: no vote', 'S2 → S1: vote'],
   },
@@ -89,11 +85,9 @@ export const LOG_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMil
       return `for term ${term}, which ${LOGS_AFTER_TERM_7.S1.includes(term) ? 'has had a leader already' : 'is new'}`;
     },
     answer: 'for term 8, which is new',
-    ruleOff: {
-      rule: 'a majority has learned of term 7 while voting, and has saved it (lecture 7)',
-      bug: 'A server that reboots uses the term of its last entry as currentTerm.',
-      patches: changedRaft('forgets-term'),
-    },
+    rule: 'a majority has learned of term 7 while voting, and has saved it (lecture 7)',
+    bug: 'A server that reboots uses the term of its last entry as currentTerm.',
+    patches: changedRaft('forgets-term'),
     anomaly: 'for term 6, which has had a leader already',
     decidedBy: ['S2: term 8', 'S2: term 6'],
   },
@@ -112,11 +106,9 @@ export const LOG_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMil
       return `${(await group.view('S3')).isLeader ? 'yes' : 'no'}, and entry 2 of S2 ${log[1] === 1 ? 'stays' : 'is overwritten'}`;
     },
     answer: 'no, and entry 2 of S2 stays',
-    ruleOff: {
-      rule: 'with the same last term, a candidate needs a log that is at least as long (lecture 7, election restriction)',
-      bug: 'Voters compare only the last terms.',
-      patches: changedRaft('R58'),
-    },
+    rule: 'with the same last term, a candidate needs a log that is at least as long (lecture 7, election restriction)',
+    bug: 'Voters compare only the last terms.',
+    patches: changedRaft('R58'),
     anomaly: 'yes, and entry 2 of S2 is overwritten',
     decidedBy: ['S2 → S3: no vote', 'S2 → S3: vote'],
   },
@@ -146,11 +138,9 @@ export const LOG_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMil
       return `these can win: ${elections.flatMap(({ candidate, isLeader }) => (isLeader ? candidate : [])).join(', ')}`;
     },
     answer: 'these can win: a, c, d',
-    ruleOff: {
-      rule: 'a server votes only for a candidate whose log is at least as up to date as its own (lecture 7, The Question)',
-      bug: 'Voters do not look at logs.',
-      patches: changedRaft('R06'),
-    },
+    rule: 'a server votes only for a candidate whose log is at least as up to date as its own (lecture 7, The Question)',
+    bug: 'Voters do not look at logs.',
+    patches: changedRaft('R06'),
     anomaly: 'these can win: a, b, c, d, e, f',
     decidedBy: ['b loses', 'b wins'],
   },
@@ -170,11 +160,9 @@ export const LOG_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMil
       return (await group.view('a')).isLeader ? 'no: a wins without d' : 'yes: a gives up';
     },
     answer: 'no: a wins without d',
-    ruleOff: {
-      rule: 'a candidate needs a majority, and no particular vote (lecture 7)',
-      bug: 'A candidate gives up at the first rejection.',
-      patches: changedRaft('veto'),
-    },
+    rule: 'a candidate needs a majority, and no particular vote (lecture 7)',
+    bug: 'A candidate gives up at the first rejection.',
+    patches: changedRaft('veto'),
     anomaly: 'yes: a gives up',
     decidedBy: ['⇒ LEADER', 'd → a: no vote'],
   },
@@ -198,11 +186,9 @@ export const LOG_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMil
       return `as entry 2, S1 executes ${first === undefined ? 'nothing' : `that of term ${first}`}, and S5 that of term ${second}`;
     },
     answer: 'as entry 2, S1 executes nothing, and S5 that of term 3',
-    ruleOff: {
-      rule: 'a leader commits by counting replicas only for entries of its own term (paper, section 5.4.2)',
-      bug: 'An entry of any term is committed when a majority has it.',
-      patches: changedRaft('R21'),
-    },
+    rule: 'a leader commits by counting replicas only for entries of its own term (paper, section 5.4.2)',
+    bug: 'An entry of any term is committed when a majority has it.',
+    patches: changedRaft('R21'),
     anomaly: 'as entry 2, S1 executes that of term 2, and S5 that of term 3',
     decidedBy: ['S1 → S3: AppendEntries', 'S1: executed 1 2'],
   },
@@ -224,11 +210,9 @@ export const LOG_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMil
       return `${(await group.view('S2')).log.includes(2) ? 'no' : 'yes'}: S5 ${hasWon ? 'wins' : 'loses'} the election`;
     },
     answer: 'no: S5 loses the election',
-    ruleOff: {
-      rule: 'every majority has a server whose log ends in term 4, and that one refuses S5 (lecture 7, election restriction)',
-      bug: 'Voters do not look at logs.',
-      patches: changedRaft('R06'),
-    },
+    rule: 'every majority has a server whose log ends in term 4, and that one refuses S5 (lecture 7, election restriction)',
+    bug: 'Voters do not look at logs.',
+    patches: changedRaft('R06'),
     anomaly: 'yes: S5 wins the election',
     decidedBy: ['S2 → S5: no vote', 'S2 → S5: vote'],
   },
@@ -248,11 +232,9 @@ export const LOG_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMil
       return `S1 refuses ${refusals} of them`;
     },
     answer: 'S1 refuses 1 of them',
-    ruleOff: {
-      rule: 'a rejection carries XTerm and XIndex, so that the leader skips a whole term (lecture 7, how to roll back quickly)',
-      bug: 'The leader backs up one entry per RPC, as in Figure 2.',
-      patches: changedRaft('R26'),
-    },
+    rule: 'a rejection carries XTerm and XIndex, so that the leader skips a whole term (lecture 7, how to roll back quickly)',
+    bug: 'The leader backs up one entry per RPC, as in Figure 2.',
+    patches: changedRaft('R26'),
     anomaly: 'S1 refuses 10 of them',
     decidedBy: ['S2 → S1: AppendEntries', 'AppendEntries [6] at 11'],
   },

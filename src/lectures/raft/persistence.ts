@@ -37,11 +37,9 @@ export const PERSISTENCE_QUESTIONS = askedAbout({ system: raftWith({}), topology
       return `S3 ${isLeader ? 'wins' : 'loses'}, and the committed entry ${log[0] === 1 ? 'stays' : 'is lost'}`;
     },
     answer: 'S3 loses, and the committed entry stays',
-    ruleOff: {
-      rule: 'a server saves entries before it acknowledges them, so the next leader’s majority still has them (lecture 7, why log[]?)',
-      bug: 'A follower keeps new entries in memory.',
-      patches: changedRaft('R29'),
-    },
+    rule: 'a server saves entries before it acknowledges them, so the next leader’s majority still has them (lecture 7, why log[]?)',
+    bug: 'A follower keeps new entries in memory.',
+    patches: changedRaft('R29'),
     anomaly: 'S3 wins, and the committed entry is lost',
     decidedBy: ['S2 → S3: no vote', 'S2 → S3: vote'],
   },
@@ -63,11 +61,9 @@ export const PERSISTENCE_QUESTIONS = askedAbout({ system: raftWith({}), topology
         : `S2 votes again, and ${leaders.join(' and ')} both lead term 1`;
     },
     answer: 'S2 refuses, and only S1 leads',
-    ruleOff: {
-      rule: 'a server saves its vote before it gives it (lecture 7, why votedFor?)',
-      bug: 'The vote is kept in memory.',
-      patches: changedRaft('R02'),
-    },
+    rule: 'a server saves its vote before it gives it (lecture 7, why votedFor?)',
+    bug: 'The vote is kept in memory.',
+    patches: changedRaft('R02'),
     anomaly: 'S2 votes again, and S1 and S3 both lead term 1',
     decidedBy: ['S2 → S3: no vote', 'S2 → S3: vote'],
   },
@@ -89,11 +85,9 @@ export const PERSISTENCE_QUESTIONS = askedAbout({ system: raftWith({}), topology
         : 'S2 refuses, and S1 commits nothing';
     },
     answer: 'S2 refuses, and S1 commits nothing',
-    ruleOff: {
-      rule: 'a server saves currentTerm, so that it follows no superseded leader (lecture 7, why currentTerm?)',
-      bug: 'A server that reboots uses the term of its last entry as currentTerm.',
-      patches: changedRaft('forgets-term'),
-    },
+    rule: 'a server saves currentTerm, so that it follows no superseded leader (lecture 7, why currentTerm?)',
+    bug: 'A server that reboots uses the term of its last entry as currentTerm.',
+    patches: changedRaft('forgets-term'),
     anomaly: 'S2 obeys, and the deposed S1 commits an entry that S3 lacks',
     decidedBy: ['S2 → S1: refused', 'S2: term 0'],
   },
@@ -121,11 +115,9 @@ export const PERSISTENCE_QUESTIONS = askedAbout({ system: raftWith({}), topology
         : `yes: S1 executes entries of terms ${own}, the new leader of ${leaders}`;
     },
     answer: 'no: S1 executes the same entries as the new leader',
-    ruleOff: {
-      rule: 'commitIndex starts at 0, and the leader tells it again (lecture 7, volatile state)',
-      bug: 'A server that reboots treats its whole log as committed.',
-      patches: changedRaft('R57'),
-    },
+    rule: 'commitIndex starts at 0, and the leader tells it again (lecture 7, volatile state)',
+    bug: 'A server that reboots treats its whole log as committed.',
+    patches: changedRaft('R57'),
     anomaly: 'yes: S1 executes entries of terms 1 and 1, the new leader of 1 and 2',
     decidedBy: ['S2 → S1: heartbeat ⇒ term 2', 'executed 1 1'],
   },
@@ -145,11 +137,9 @@ export const PERSISTENCE_QUESTIONS = askedAbout({ system: raftWith({}), topology
       return `about ${Number(perS.toPrecision(2))} puts per second`;
     },
     answer: 'about 400 puts per second',
-    ruleOff: {
-      rule: 'every entry waits for the disks of the leader and of a follower, so these must be quick, as SSDs are (lecture 7)',
-      bug: 'A write takes 10 ms, not 0.1 ms.',
-      playedOn: raftWith({ clients: 1, machine: { ...SERVER, ...STORAGE.hardDisk } }),
-    },
+    rule: 'every entry waits for the disks of the leader and of a follower, so these must be quick, as SSDs are (lecture 7)',
+    bug: 'A write takes 10 ms, not 0.1 ms.',
+    playedOn: raftWith({ clients: 1, machine: { ...SERVER, ...STORAGE.hardDisk } }),
     anomaly: 'about 45 puts per second',
   },
 
@@ -160,11 +150,9 @@ export const PERSISTENCE_QUESTIONS = askedAbout({ system: raftWith({}), topology
     system: raftWith({ clients: 1 }),
     play: readAfterReboot,
     answer: 'yes: C1 reads x = 1',
-    ruleOff: {
-      rule: 'lastApplied starts at 0, so the service gets the whole log again (lecture 7)',
-      bug: 'A server that reboots treats its log as already applied.',
-      patches: changedRaft('no-replay'),
-    },
+    rule: 'lastApplied starts at 0, so the service gets the whole log again (lecture 7)',
+    bug: 'A server that reboots treats its log as already applied.',
+    patches: changedRaft('no-replay'),
     anomaly: 'no: C1 reads nothing',
   },
 
@@ -179,11 +167,9 @@ export const PERSISTENCE_QUESTIONS = askedAbout({ system: raftWith({}), topology
       return `${log.length < 100 ? 'no' : 'yes'}: it keeps ${log.length} entries${lastIncludedIndex > 0 ? ' and a snapshot' : ''}`;
     },
     answer: 'no: it keeps 2 entries and a snapshot',
-    ruleOff: {
-      rule: 'the state captures the executed part of the log, so a snapshot replaces that part (lecture 7, log compaction)',
-      bug: 'The service takes no snapshots.',
-      playedOn: raftWith({ clients: 1 }),
-    },
+    rule: 'the state captures the executed part of the log, so a snapshot replaces that part (lecture 7, log compaction)',
+    bug: 'The service takes no snapshots.',
+    playedOn: raftWith({ clients: 1 }),
     anomaly: 'yes: it keeps 100 entries',
   },
 
@@ -194,11 +180,9 @@ export const PERSISTENCE_QUESTIONS = askedAbout({ system: raftWith({}), topology
     system: raftWith({ clients: 1, maxRaftState: 1 }),
     play: readAfterReboot,
     answer: 'yes: C1 reads x = 1',
-    ruleOff: {
-      rule: 'after a restart, the service reads the snapshot from the disk (lecture 7)',
-      bug: 'The service starts empty, and replays only the log.',
-      patches: changedRaft('K09'),
-    },
+    rule: 'after a restart, the service reads the snapshot from the disk (lecture 7)',
+    bug: 'The service starts empty, and replays only the log.',
+    patches: changedRaft('K09'),
     anomaly: 'no: C1 reads nothing',
   },
 
@@ -218,11 +202,9 @@ export const PERSISTENCE_QUESTIONS = askedAbout({ system: raftWith({}), topology
         : 'no: it stays empty';
     },
     answer: 'yes: it gets the leader’s snapshot',
-    ruleOff: {
-      rule: 'a follower whose log ends before the leader’s begins gets InstallSnapshot (lecture 7)',
-      bug: 'The leader has only AppendEntries.',
-      patches: changedRaft('no-install-snapshot'),
-    },
+    rule: 'a follower whose log ends before the leader’s begins gets InstallSnapshot (lecture 7)',
+    bug: 'The leader has only AppendEntries.',
+    patches: changedRaft('no-install-snapshot'),
     anomaly: 'no: it stays empty',
     decidedBy: ['InstallSnapshot', 'S3 → S1: refused'],
   },

@@ -57,11 +57,9 @@ export const RAY_QUESTIONS = askedAbout({ system: ray, topology: rack }, [
         : 'yes: the driver gets each result, and sends it on';
     },
     answer: 'no: the driver only hears where it is',
-    ruleOff: {
-      rule: 'large results stay in the object store, and tasks get them by reference (Wang et al., Ownership)',
-      bug: 'Every result goes back to the caller, as with RPC.',
-      patches: inFile('ray/worker.ts', { find: 'INLINE_BYTES = 32', replace: 'INLINE_BYTES = Infinity' }),
-    },
+    rule: 'large results stay in the object store, and tasks get them by reference (Wang et al., Ownership)',
+    bug: 'Every result goes back to the caller, as with RPC.',
+    patches: inFile('ray/worker.ts', { find: 'INLINE_BYTES = 32', replace: 'INLINE_BYTES = Infinity' }),
     anomaly: 'yes: the driver gets each result, and sends it on',
     decidedBy: ['double(object at W1)', 'double(1000 bytes)'],
   },
@@ -75,11 +73,9 @@ export const RAY_QUESTIONS = askedAbout({ system: ray, topology: rack }, [
       return `${await countStored(stage)} objects`;
     },
     answer: '0 objects',
-    ruleOff: {
-      rule: 'the owner frees a value when no function, task or borrower refers to it (Wang et al., Ownership)',
-      bug: 'Nobody counts references.',
-      patches: inFile('ray/ownership-table.ts', { find: 'if (--future.references > 0) return;', replace: 'return;' }),
-    },
+    rule: 'the owner frees a value when no function, task or borrower refers to it (Wang et al., Ownership)',
+    bug: 'Nobody counts references.',
+    patches: inFile('ray/ownership-table.ts', { find: 'if (--future.references > 0) return;', replace: 'return;' }),
     anomaly: '2 objects',
     decidedBy: ['free', 'still needed?'],
   },
@@ -99,11 +95,9 @@ export const RAY_QUESTIONS = askedAbout({ system: ray, topology: rack }, [
       return length === 1_000 && !isGone ? 'yes: W3 reads it' : 'no: W3 has a dangling reference';
     },
     answer: 'yes: W3 reads it',
-    ruleOff: {
-      rule: 'a task tells its caller which futures it goes on borrowing (Wang et al., Ownership)',
-      bug: 'The owner counts only the tasks that it has submitted itself.',
-      patches: inFile('ray/ownership-table.ts', { find: 'if (!borrowed.includes(id))', replace: 'if (true)' }),
-    },
+    rule: 'a task tells its caller which futures it goes on borrowing (Wang et al., Ownership)',
+    bug: 'The owner counts only the tasks that it has submitted itself.',
+    patches: inFile('ray/ownership-table.ts', { find: 'if (!borrowed.includes(id))', replace: 'if (true)' }),
     anomaly: 'no: W3 has a dangling reference',
     decidedBy: ['tell me when the loan ends', 'driver → W1: free'],
   },
@@ -119,14 +113,12 @@ export const RAY_QUESTIONS = askedAbout({ system: ray, topology: rack }, [
         : 'no: the program fails';
     },
     answer: 'yes: it runs both tasks again',
-    ruleOff: {
-      rule: 'the owner keeps the tasks that made a value, and runs them again (Wang et al., Ownership)',
-      bug: 'The owner keeps no lineage.',
-      patches: inFile('ray/ownership-table.ts', {
-        find: 'if (future.place === known) future.place = undefined;',
-        replace: "return { error: 'lost' };",
-      }),
-    },
+    rule: 'the owner keeps the tasks that made a value, and runs them again (Wang et al., Ownership)',
+    bug: 'The owner keeps no lineage.',
+    patches: inFile('ray/ownership-table.ts', {
+      find: 'if (future.place === known) future.place = undefined;',
+      replace: "return { error: 'lost' };",
+    }),
     anomaly: 'no: the program fails',
     decidedBy: ['double(object at W1)', 'driver → W3: lost'],
   },
@@ -141,11 +133,9 @@ export const RAY_QUESTIONS = askedAbout({ system: ray, topology: rack }, [
         : 'no: the program fails';
     },
     answer: 'yes: it runs its task again, with a new x',
-    ruleOff: {
-      rule: 'tasks share the fate of their owner, and the owner’s owner runs everything again (Wang et al., Ownership)',
-      bug: 'An owner does not repeat a task whose worker has died.',
-      patches: inFile('ray/ownership-table.ts', { find: 'ATTEMPTS = 6', replace: 'ATTEMPTS = 1' }),
-    },
+    rule: 'tasks share the fate of their owner, and the owner’s owner runs everything again (Wang et al., Ownership)',
+    bug: 'An owner does not repeat a task whose worker has died.',
+    patches: inFile('ray/ownership-table.ts', { find: 'ATTEMPTS = 6', replace: 'ATTEMPTS = 1' }),
     anomaly: 'no: the program fails',
     decidedBy: ['driver → W2: own()', 'W1: crashes'],
   },
@@ -160,11 +150,9 @@ export const RAY_QUESTIONS = askedAbout({ system: ray, topology: rack }, [
       return (await countStored(stage)) === 0 ? 'no: W2 drops it' : 'yes: the memory leaks';
     },
     answer: 'no: W2 drops it',
-    ruleOff: {
-      rule: 'objects share the fate of their owner (Wang et al., Ownership)',
-      bug: 'A store frees only what it is told to.',
-      patches: inFile('ray/worker.ts', { find: 'isOwned !== true', replace: 'isOwned === false' }),
-    },
+    rule: 'objects share the fate of their owner (Wang et al., Ownership)',
+    bug: 'A store frees only what it is told to.',
+    patches: inFile('ray/worker.ts', { find: 'isOwned !== true', replace: 'isOwned === false' }),
     anomaly: 'yes: the memory leaks',
     decidedBy: ['stores 0', 'still needed? (lost)'],
   },
@@ -177,14 +165,12 @@ export const RAY_QUESTIONS = askedAbout({ system: ray, topology: rack }, [
       return count === undefined ? 'an error' : `it returns ${count}`;
     },
     answer: 'it returns 1',
-    ruleOff: {
-      rule: 'the owner restarts a lost actor; restoring its state is left to the application (Wang et al., Ownership)',
-      bug: 'The owner goes on calling the dead actor.',
-      patches: inFile('ray/ownership-table.ts', {
-        find: 'if (actor !== undefined) await this.locate(actor, worker);',
-        replace: '',
-      }),
-    },
+    rule: 'the owner restarts a lost actor; restoring its state is left to the application (Wang et al., Ownership)',
+    bug: 'The owner goes on calling the dead actor.',
+    patches: inFile('ray/ownership-table.ts', {
+      find: 'if (actor !== undefined) await this.locate(actor, worker);',
+      replace: '',
+    }),
     anomaly: 'an error',
     decidedBy: ['driver → W2: counter()', 'W1: crashes'],
   },

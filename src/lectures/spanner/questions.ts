@@ -96,14 +96,12 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
       return x === 'at home' && y === 'at home' ? 'nobody is left' : 'at least one doctor stays';
     },
     answer: 'at least one doctor stays',
-    ruleOff: {
-      rule: 'each shard first acquires a lock on the record, also to read it (lecture 13: two-phase locking ensures serializability)',
-      bug: 'Writers do not wait for those who have read.',
-      patches: inFile('spanner/lock-table.ts', {
-        find: "(mode === 'write' || other.held.get(key) === 'write')",
-        replace: "other.held.get(key) === 'write'",
-      }),
-    },
+    rule: 'each shard first acquires a lock on the record, also to read it (lecture 13: two-phase locking ensures serializability)',
+    bug: 'Writers do not wait for those who have read.',
+    patches: inFile('spanner/lock-table.ts', {
+      find: "(mode === 'write' || other.held.get(key) === 'write')",
+      replace: "other.held.get(key) === 'write'",
+    }),
     anomaly: 'nobody is left',
     decidedBy: ['its holder is wounded', 'vote yes'],
   },
@@ -125,7 +123,7 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
       return `${committed} committed, x = ${(await stage.read(two, 'x')).x}`;
     },
     answer: '1 committed, x = 1',
-    ruleOff: 'T07',
+    plantedBug: 'T07',
     anomaly: '2 committed, x = 1',
     decidedBy: ['has no read lock', 'has no read lock'],
   },
@@ -149,22 +147,20 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
       return found === 'x = 1, y = 1' ? `no: ${found}` : `yes: ${found}`;
     },
     answer: 'no: x = 1, y = 1',
-    ruleOff: {
-      rule: 'the coordinator logs its decision via Paxos, and the next leader tells it (lecture 13: replicating the TC solves this problem)',
-      bug: 'Only the leader that decided knows the outcome; the next one treats the transaction as undecided, and aborts it.',
-      patches: [
-        {
-          file: 'spanner/group-state.ts',
-          find: 'if (decision !== undefined) return decision.outcome;\n    if (!this.isOver(tid)) return undefined;',
-          replace: 'if (decision !== undefined || !this.isOver(tid)) return undefined;',
-        },
-        {
-          file: 'spanner/coordinator.ts',
-          find: 'for (const tid of this.#leader.state.decisions.keys()) void this.#publish(tid);',
-          replace: '',
-        },
-      ],
-    },
+    rule: 'the coordinator logs its decision via Paxos, and the next leader tells it (lecture 13: replicating the TC solves this problem)',
+    bug: 'Only the leader that decided knows the outcome; the next one treats the transaction as undecided, and aborts it.',
+    patches: [
+      {
+        file: 'spanner/group-state.ts',
+        find: 'if (decision !== undefined) return decision.outcome;\n    if (!this.isOver(tid)) return undefined;',
+        replace: 'if (decision !== undefined || !this.isOver(tid)) return undefined;',
+      },
+      {
+        file: 'spanner/coordinator.ts',
+        find: 'for (const tid of this.#leader.state.decisions.keys()) void this.#publish(tid);',
+        replace: '',
+      },
+    ],
     anomaly: 'yes: x = 1, y = 0',
     decidedBy: [/y’s group: commit @\d+$/, 'y’s group: abort'],
   },
@@ -186,14 +182,12 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
       return stage.world.nowMs - beganMs < 2 ? 'less than two milliseconds' : 'some round trips over the ocean';
     },
     answer: 'less than two milliseconds',
-    ruleOff: {
-      rule: 'read-only transactions read at the local replica, without locks and two-phase commit (lecture 13)',
-      bug: 'A transaction that only reads goes to the leaders and takes locks, like any other.',
-      patches: inFile('spanner/client.ts', {
-        find: "return request.steps.every(({ op }) => op === 'read') ? this.#readOnly(request) : this.#readWrite(request);",
-        replace: 'return request.steps.length === 0 ? this.#readOnly(request) : this.#readWrite(request);',
-      }),
-    },
+    rule: 'read-only transactions read at the local replica, without locks and two-phase commit (lecture 13)',
+    bug: 'A transaction that only reads goes to the leaders and takes locks, like any other.',
+    patches: inFile('spanner/client.ts', {
+      find: "return request.steps.every(({ op }) => op === 'read') ? this.#readOnly(request) : this.#readWrite(request);",
+      replace: 'return request.steps.length === 0 ? this.#readOnly(request) : this.#readWrite(request);',
+    }),
     anomaly: 'some round trips over the ocean',
     decidedBy: ['read x @', 'lock and read x'],
   },
@@ -213,7 +207,7 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
       return seen;
     },
     answer: 'x and y add up',
-    ruleOff: 'T09',
+    plantedBug: 'T09',
     anomaly: 'the reader sees half a transfer',
     decidedBy: ['answers y', 'answers y'],
   },
@@ -242,7 +236,7 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
       return x === 'new' ? 'the reader gets the new value all the same' : 'the reader gets the old value';
     },
     answer: 'the reader gets the new value all the same',
-    ruleOff: 'T03',
+    plantedBug: 'T03',
     anomaly: 'the reader gets the old value',
     decidedBy: ['the read waits', 'though safe time'],
   },
@@ -260,7 +254,7 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
       return audit(stage, reader);
     },
     answer: 'x and y add up',
-    ruleOff: 'T04',
+    plantedBug: 'T04',
     anomaly: 'the reader sees half a transfer',
     decidedBy: ['the read waits', 'though a write'],
   },
@@ -279,14 +273,12 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
       return audit(stage, reader);
     },
     answer: 'x and y add up',
-    ruleOff: {
-      rule: 'the commit timestamp is not below any prepare timestamp (paper, section 4.2.1)',
-      bug: 'The coordinator chooses the least of the prepare timestamps, up to which a group may have answered readers already.',
-      patches: inFile('spanner/coordinator.ts', {
-        find: 'decide(Math.max(...(known as number[])))',
-        replace: 'decide(Math.min(...(known as number[])))',
-      }),
-    },
+    rule: 'the commit timestamp is not below any prepare timestamp (paper, section 4.2.1)',
+    bug: 'The coordinator chooses the least of the prepare timestamps, up to which a group may have answered readers already.',
+    patches: inFile('spanner/coordinator.ts', {
+      find: 'decide(Math.max(...(known as number[])))',
+      replace: 'decide(Math.min(...(known as number[])))',
+    }),
     anomaly: 'the reader sees half a transfer',
     decidedBy: ['commits @', 'commits @'],
   },
@@ -301,7 +293,7 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
       return (await seesConfirmedWrite(stage)) ? 'the reader sees the write' : 'the reader misses the committed write';
     },
     answer: 'the reader sees the write',
-    ruleOff: 'T02',
+    plantedBug: 'T02',
     anomaly: 'the reader misses the committed write',
     decidedBy: ['read x @', 'read x @'],
   },
@@ -317,7 +309,7 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
       return (await seesConfirmedWrite(stage)) ? 'yes: it reads the new value' : 'no: it reads the old value';
     },
     answer: 'yes: it reads the new value',
-    ruleOff: 'T01',
+    plantedBug: 'T01',
     anomaly: 'no: it reads the old value',
     decidedBy: ['commit wait of', 'commit wait of'],
   },
@@ -338,14 +330,12 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
       return x === 'new' ? 'no: the later reader sees the new value, too' : 'yes: the later reader sees the old value';
     },
     answer: 'no: the later reader sees the new value, too',
-    ruleOff: {
-      rule: 'nobody sees a value before its timestamp has certainly passed (lecture 13, commit wait)',
-      bug: 'A replica shows a version as soon as it has it.',
-      patches: inFile('spanner/snapshot-reader.ts', {
-        find: 'await this.#trueTime.untilAfter(Math.max(...versions.map((version) => version?.ts ?? 0)));',
-        replace: '',
-      }),
-    },
+    rule: 'nobody sees a value before its timestamp has certainly passed (lecture 13, commit wait)',
+    bug: 'A replica shows a version as soon as it has it.',
+    patches: inFile('spanner/snapshot-reader.ts', {
+      find: 'await this.#trueTime.untilAfter(Math.max(...versions.map((version) => version?.ts ?? 0)));',
+      replace: '',
+    }),
     anomaly: 'yes: the later reader sees the old value',
     decidedBy: ['has waited until', 'though TT.now()'],
   },
@@ -366,14 +356,12 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
       return `x = ${(await stage.read(client, 'x')).x}`;
     },
     answer: 'x = 2',
-    ruleOff: {
-      rule: 'leaders send writes in timestamp order, also after those of earlier leaders (lecture 13, safe time)',
-      bug: 'A new leader chooses timestamps by its clock alone, and not above those in its log.',
-      patches: inFile('spanner/leader.ts', {
-        find: 'Math.max(atLeast, this.#lastTs + STEP_MS, this.state.lastTs + STEP_MS)',
-        replace: 'Math.max(atLeast, this.#lastTs + STEP_MS)',
-      }),
-    },
+    rule: 'leaders send writes in timestamp order, also after those of earlier leaders (lecture 13, safe time)',
+    bug: 'A new leader chooses timestamps by its clock alone, and not above those in its log.',
+    patches: inFile('spanner/leader.ts', {
+      find: 'Math.max(atLeast, this.#lastTs + STEP_MS, this.state.lastTs + STEP_MS)',
+      replace: 'Math.max(atLeast, this.#lastTs + STEP_MS)',
+    }),
     anomaly: 'x = 1',
     decidedBy: [/commits @\d+; TT.now.. = .-/, /commits @\d+; TT.now.. = .-/],
   },
@@ -398,11 +386,9 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
       return `a write takes ${Math.round(eachMs)} ms`;
     },
     answer: 'a write takes 2 ms',
-    ruleOff: {
-      rule: 'accurate (small interval) time minimizes the delays of commit wait (lecture 13)',
-      bug: 'Clocks are set over the internet, and may be wrong by 100 ms.',
-      playedOn: spannerWith({ uncertaintyMs: 100, promiseAheadMs: 0 }),
-    },
+    rule: 'accurate (small interval) time minimizes the delays of commit wait (lecture 13)',
+    bug: 'Clocks are set over the internet, and may be wrong by 100 ms.',
+    playedOn: spannerWith({ uncertaintyMs: 100, promiseAheadMs: 0 }),
     anomaly: 'a write takes 200 ms',
     decidedBy: ['commit wait of', 'commit wait of'],
   },

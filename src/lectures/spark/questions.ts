@@ -16,14 +16,12 @@ export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter 
       return `${url} has rank: ${rank}`;
     },
     answer: 'u1 has rank: 1.7389883294465944',
-    ruleOff: {
-      rule: 'all records with a key are considered together (lecture 15, wide dependencies)',
-      bug: 'Partitions are not shuffled.',
-      patches: inFile('spark/rdd.ts', {
-        find: 'if (this.lineage.isPartitioned && this.lineage.partitions === partitions) return this;',
-        replace: 'if (partitions > 0) return this;',
-      }),
-    },
+    rule: 'all records with a key are considered together (lecture 15, wide dependencies)',
+    bug: 'Partitions are not shuffled.',
+    patches: inFile('spark/rdd.ts', {
+      find: 'if (this.lineage.isPartitioned && this.lineage.partitions === partitions) return this;',
+      replace: 'if (partitions > 0) return this;',
+    }),
     anomaly: 'u2 has rank: 1',
   },
 
@@ -37,15 +35,13 @@ export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter 
       return `they have run ${await tasksOf(stage)} tasks`;
     },
     answer: 'they have run 0 tasks',
-    ruleOff: {
-      rule: 'transformations only build a lineage graph; actions trigger the computation (lecture 15, lazy)',
-      bug: 'Every RDD is computed as soon as it is made.',
-      patches: inFile('spark/spark-context.ts', {
-        find: 'const id = this.#rdds.push(rdd) - 1;',
-        replace:
-          "const id = this.#rdds.push(rdd) - 1;\n    void Promise.resolve().then(() => this.#act(rdd, 'collect'));",
-      }),
-    },
+    rule: 'transformations only build a lineage graph; actions trigger the computation (lecture 15, lazy)',
+    bug: 'Every RDD is computed as soon as it is made.',
+    patches: inFile('spark/spark-context.ts', {
+      find: 'const id = this.#rdds.push(rdd) - 1;',
+      replace:
+        "const id = this.#rdds.push(rdd) - 1;\n    void Promise.resolve().then(() => this.#act(rdd, 'collect'));",
+    }),
     anomaly: 'they have run 28 tasks',
   },
 
@@ -60,18 +56,16 @@ export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter 
       return `the job counts ${counted(result)}`;
     },
     answer: 'the job counts 64 of 64 words',
-    ruleOff: {
-      rule: 'the driver waits until the upstream transformation is complete (lecture 15, shuffle)',
-      bug: 'Downstream tasks begin at once, and take the buckets that are there.',
-      patches: [
-        {
-          file: 'spark/driver.ts',
-          find: '(known.get(partition) ?? make(partition)).making',
-          replace: '(known.get(partition) ?? make(partition)) && this.#driver.choose(partition)',
-        },
-        { file: 'spark/worker.ts', find: 'if (!bucket) throw new Lost(worker);', replace: 'if (!bucket) return [];' },
-      ],
-    },
+    rule: 'the driver waits until the upstream transformation is complete (lecture 15, shuffle)',
+    bug: 'Downstream tasks begin at once, and take the buckets that are there.',
+    patches: [
+      {
+        file: 'spark/driver.ts',
+        find: '(known.get(partition) ?? make(partition)).making',
+        replace: '(known.get(partition) ?? make(partition)) && this.#driver.choose(partition)',
+      },
+      { file: 'spark/worker.ts', find: 'if (!bucket) throw new Lost(worker);', replace: 'if (!bucket) return [];' },
+    ],
     anomaly: 'the job counts 54 of 64 words',
     decidedBy: ['shuffle partition 3', 'not there'],
   },
@@ -90,14 +84,12 @@ export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter 
       return `${more / files.length} in each iteration`;
     },
     answer: '1 in each iteration',
-    ruleOff: {
-      rule: 'no shuffle for data that is partitioned in the same way already (lecture 15, controlled partitioning)',
-      bug: 'Spark does not know how the ranks are partitioned, and shuffles them for the join.',
-      patches: inFile('spark/page-rank.ts', {
-        find: 'links4.join(ranks)',
-        replace: 'links4.join(ranks.map((pair) => pair))',
-      }),
-    },
+    rule: 'no shuffle for data that is partitioned in the same way already (lecture 15, controlled partitioning)',
+    bug: 'Spark does not know how the ranks are partitioned, and shuffles them for the join.',
+    patches: inFile('spark/page-rank.ts', {
+      find: 'links4.join(ranks)',
+      replace: 'links4.join(ranks.map((pair) => pair))',
+    }),
     anomaly: '2 in each iteration',
   },
 
@@ -114,11 +106,9 @@ export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter 
       return found === 'the first takes 2 times as long' ? `no: ${found}` : `yes: ${found}`;
     },
     answer: 'no: the first takes 2 times as long',
-    ruleOff: {
-      rule: 'cache() keeps an RDD in memory for the next use (lecture 15)',
-      bug: 'Nothing is kept in memory.',
-      patches: inFile('spark/rdd.ts', { find: 'this.isCached = true;', replace: 'this.isCached = false;' }),
-    },
+    rule: 'cache() keeps an RDD in memory for the next use (lecture 15)',
+    bug: 'Nothing is kept in memory.',
+    patches: inFile('spark/rdd.ts', { find: 'this.isCached = true;', replace: 'this.isCached = false;' }),
     anomaly: 'yes: all take equally long',
   },
 
@@ -136,11 +126,9 @@ export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter 
       return `${Math.round(ratio)} times as fast`;
     },
     answer: '5 times as fast',
-    ruleOff: {
-      rule: 'data stays in memory between transformations (lecture 15, summary)',
-      bug: 'Spark reads its input in every iteration, too. It still saves MapReduce’s shuffle.',
-      patches: inFile('spark/rdd.ts', { find: 'this.isCached = true;', replace: 'this.isCached = false;' }),
-    },
+    rule: 'data stays in memory between transformations (lecture 15, summary)',
+    bug: 'Spark reads its input in every iteration, too. It still saves MapReduce’s shuffle.',
+    patches: inFile('spark/rdd.ts', { find: 'this.isCached = true;', replace: 'this.isCached = false;' }),
     anomaly: '2 times as fast',
   },
 
@@ -156,14 +144,12 @@ export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter 
       return ratio > 1 ? `${ratio} times as fast` : 'not faster';
     },
     answer: '16 times as fast',
-    ruleOff: {
-      rule: 'the ranks of an iteration stay in memory, and are not written to GFS (lecture 15)',
-      bug: 'Every iteration is written to GFS, and read again.',
-      patches: inFile('spark/page-rank.ts', {
-        find: 'if (checkpointEvery !== undefined && i % checkpointEvery === 0) ranks.checkpoint();',
-        replace: 'if (i !== checkpointEvery) ranks.checkpoint();',
-      }),
-    },
+    rule: 'the ranks of an iteration stay in memory, and are not written to GFS (lecture 15)',
+    bug: 'Every iteration is written to GFS, and read again.',
+    patches: inFile('spark/page-rank.ts', {
+      find: 'if (checkpointEvery !== undefined && i % checkpointEvery === 0) ranks.checkpoint();',
+      replace: 'if (i !== checkpointEvery) ranks.checkpoint();',
+    }),
     anomaly: 'not faster',
   },
 
@@ -190,14 +176,12 @@ export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter 
       return `${(await read(others)) - before} of 8 partitions`;
     },
     answer: '2 of 8 partitions',
-    ruleOff: {
-      rule: 'with narrow dependencies, only lost partitions are computed again (lecture 15, fault tolerance)',
-      bug: 'After a crash the driver forgets where all cached partitions are, and finds some only by chance.',
-      patches: inFile('spark/driver.ts', {
-        find: 'if (worker === lost) this.#cached.delete(name);',
-        replace: 'this.#cached.delete(name);',
-      }),
-    },
+    rule: 'with narrow dependencies, only lost partitions are computed again (lecture 15, fault tolerance)',
+    bug: 'After a crash the driver forgets where all cached partitions are, and finds some only by chance.',
+    patches: inFile('spark/driver.ts', {
+      find: 'if (worker === lost) this.#cached.delete(name);',
+      replace: 'this.#cached.delete(name);',
+    }),
     anomaly: '6 of 8 partitions',
   },
 
@@ -220,11 +204,9 @@ export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter 
       return again < undisturbed / 4 ? 'no, only from the last checkpoint' : 'yes, from the start';
     },
     answer: 'no, only from the last checkpoint',
-    ruleOff: {
-      rule: 'checkpoints in GFS: the driver only computes along the lineage from the latest one (lecture 15)',
-      bug: 'There are no checkpoints.',
-      patches: inFile('spark/rdd.ts', { find: 'this.isCheckpointed = true;', replace: 'this.isCheckpointed = false;' }),
-    },
+    rule: 'checkpoints in GFS: the driver only computes along the lineage from the latest one (lecture 15)',
+    bug: 'There are no checkpoints.',
+    patches: inFile('spark/rdd.ts', { find: 'this.isCheckpointed = true;', replace: 'this.isCheckpointed = false;' }),
     anomaly: 'yes, from the start',
   },
 
@@ -242,7 +224,7 @@ export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter 
       return found === '64 of 64 words' ? `no: the job counts ${found}` : `yes: the job counts ${found}`;
     },
     answer: 'no: the job counts 64 of 64 words',
-    ruleOff: 'SP01',
+    plantedBug: 'SP01',
     anomaly: 'yes: the job counts 50 of 64 words',
     decidedBy: ['input is lost', 'not there'],
   },
@@ -258,7 +240,7 @@ export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter 
       return `page 7 hears of ${result.find(([node]) => node === 7)?.[1]}`;
     },
     answer: 'page 7 hears of 4',
-    ruleOff: 'SP02',
+    plantedBug: 'SP02',
     anomaly: 'page 7 hears of 6',
   },
 
@@ -273,7 +255,7 @@ export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter 
       return found === '64 of 64 words' ? `no: the job counts ${found}` : `yes: the job counts ${found}`;
     },
     answer: 'no: the job counts 64 of 64 words',
-    ruleOff: 'SP03',
+    plantedBug: 'SP03',
     anomaly: 'yes: the job counts 128 of 64 words',
   },
 
@@ -287,7 +269,7 @@ export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter 
       return `the labels are ${result.map(([, label]) => label).join(' ')}`;
     },
     answer: 'the labels are 1 1 1 1 2 3 4',
-    ruleOff: 'SP04',
+    plantedBug: 'SP04',
     anomaly: 'the labels are 2 3 4 5 6 7',
   },
 ]);

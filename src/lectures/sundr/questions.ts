@@ -44,7 +44,7 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
     system: strawman,
     play: hideUpdate,
     answer: 'yes, C refuses: what the server shows is not what B has signed',
-    ruleOff: ONLY_CONTENTS_SIGNED,
+    ...ONLY_CONTENTS_SIGNED,
     anomaly: 'no: C gets no passwords and remote login',
     decidedBy: ['refused', '→ login.c ='],
   },
@@ -61,7 +61,7 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
       return found.includes('refuses') ? `no, ${found}` : `yes: C finds ${found}`;
     },
     answer: 'no, C refuses: what the server shows is not what B has signed',
-    ruleOff: ONLY_CONTENTS_SIGNED,
+    ...ONLY_CONTENTS_SIGNED,
     anomaly: 'yes: C finds no such file',
     decidedBy: ['refused', '→ login.c = nothing'],
   },
@@ -78,14 +78,12 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
       return found.includes('refuses') ? `no, ${found}` : `yes: C reads a login.c with ${found}`;
     },
     answer: 'no, C refuses: what the server shows is not what A has signed',
-    ruleOff: {
-      rule: 'a fake log entry needs the private key of an authorized user (lecture 18)',
-      bug: 'Clients do not check signatures.',
-      patches: inFile('sundr/validate.ts', {
-        find: '!isSignedBy(digest, signature, key)',
-        replace: 'isSignedBy(digest, signature, key) === null',
-      }),
-    },
+    rule: 'a fake log entry needs the private key of an authorized user (lecture 18)',
+    bug: 'Clients do not check signatures.',
+    patches: inFile('sundr/validate.ts', {
+      find: '!isSignedBy(digest, signature, key)',
+      replace: 'isSignedBy(digest, signature, key) === null',
+    }),
     anomaly: 'yes: C reads a login.c with a back door',
     decidedBy: ['refused', '→ login.c = a back door'],
   },
@@ -106,14 +104,12 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
       return net.includes('refuses') ? net : `C gets ${login} and ${net}`;
     },
     answer: 'C refuses: what the server shows is not what C has signed',
-    ruleOff: {
-      rule: 'clients append an entry also for a fetch, and look for their last one (lecture 18, what would happen if C did not log its fetch?)',
-      bug: 'A fetch is not logged.',
-      patches: inFile('sundr/strawman.ts', {
-        find: 'await this.#server.end(added, []);',
-        replace: "await this.#server.end(added.filter(({ op }) => op === 'modify'), []);",
-      }),
-    },
+    rule: 'clients append an entry also for a fetch, and look for their last one (lecture 18, what would happen if C did not log its fetch?)',
+    bug: 'A fetch is not logged.',
+    patches: inFile('sundr/strawman.ts', {
+      find: 'await this.#server.end(added, []);',
+      replace: "await this.#server.end(added.filter(({ op }) => op === 'modify'), []);",
+    }),
     anomaly: 'C gets no passwords and remote login',
     decidedBy: ['C → server: signed: fetch', '→ net.c = remote login'],
   },
@@ -128,14 +124,12 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
       return found === 'packets and terminals' ? 'yes: A finds both files' : `no, ${found}`;
     },
     answer: 'yes: A finds both files',
-    ruleOff: {
-      rule: 'while a client has the state to change it, other clients wait (lecture 18, strawman details)',
-      bug: 'The server lets several users act at a time.',
-      patches: inFile('sundr/server.ts', {
-        find: 'if (this.#holder?.user === turn.user) return;',
-        replace: 'if (this.#holder) return;',
-      }),
-    },
+    rule: 'while a client has the state to change it, other clients wait (lecture 18, strawman details)',
+    bug: 'The server lets several users act at a time.',
+    patches: inFile('sundr/server.ts', {
+      find: 'if (this.#holder?.user === turn.user) return;',
+      replace: 'if (this.#holder) return;',
+    }),
     anomaly: 'no, A refuses: neither of A1 B2 C1 and A1 B1 C2 follows the other',
     decidedBy: ['C: signed A1 B2 C2', 'C: signed A1 B1 C2'],
   },
@@ -152,11 +146,9 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
       return ratio === '1' ? 'about as much' : `${ratio} times as much`;
     },
     answer: 'about as much',
-    ruleOff: {
-      rule: 'a tree of blocks reflects the current state, and only blocks on the path to the change are new (lecture 18)',
-      bug: 'The state is a log, as in the strawman.',
-      playedOn: strawman,
-    },
+    rule: 'a tree of blocks reflects the current state, and only blocks on the path to the change are new (lecture 18)',
+    bug: 'The state is a log, as in the strawman.',
+    playedOn: strawman,
     anomaly: '10 times as much',
   },
 
@@ -173,14 +165,12 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
       return found.includes('refuses') ? `no, ${found}` : `yes: C reads a login.c with ${found}`;
     },
     answer: 'no, C refuses: the server gives a block that does not have the hash asked for',
-    ruleOff: {
-      rule: 'a client asks for a block by its hash, and checks that what comes hashes to it (lecture 18)',
-      bug: 'Clients do not check the hashes of blocks.',
-      patches: inFile('sundr/blocks.ts', {
-        find: 'if (hashOf(blocks[i]) !== hash)',
-        replace: 'if (hashOf(blocks[i]) === null)',
-      }),
-    },
+    rule: 'a client asks for a block by its hash, and checks that what comes hashes to it (lecture 18)',
+    bug: 'Clients do not check the hashes of blocks.',
+    patches: inFile('sundr/blocks.ts', {
+      find: 'if (hashOf(blocks[i]) !== hash)',
+      replace: 'if (hashOf(blocks[i]) === null)',
+    }),
     anomaly: 'yes: C reads a login.c with no passwords',
     decidedBy: ['refused', '→ login.c = no passwords'],
   },
@@ -204,7 +194,7 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
       return signed.join('; ');
     },
     answer: 'A: 1,0; B: 1,1; B: 1,2; A: 2,2',
-    ruleOff: 'J01',
+    plantedBug: 'J01',
     anomaly: 'A: 1,0; B: 1,1; B: 1,1; A: 2,0',
     decidedBy: ['B: signed A1 B1', 'B: read login.c →'],
   },
@@ -215,11 +205,9 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
       'A adds passwords to login.c, then B adds remote login to net.c. The server shows C the new version structure of B, and the old one of A. Does C notice?',
     play: hideUpdate,
     answer: 'yes, C refuses: neither of A2 B2 C1 and A1 B2 C2 follows the other',
-    ruleOff: {
-      rule: 'the version vectors of all users and the client’s next one can be totally ordered (lecture 18)',
-      bug: 'The client orders the vectors that it gets, and not its own next one.',
-      patches: inFile('sundr/validate.ts', { find: '?? next;', replace: '?? vector;\n    void next;' }),
-    },
+    rule: 'the version vectors of all users and the client’s next one can be totally ordered (lecture 18)',
+    bug: 'The client orders the vectors that it gets, and not its own next one.',
+    patches: inFile('sundr/validate.ts', { find: '?? next;', replace: '?? vector;\n    void next;' }),
     anomaly: 'no: C gets no passwords and remote login',
     decidedBy: ['refused', 'C: signed A1 B2 C2'],
   },
@@ -238,7 +226,7 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
       return found.includes('refuses') ? `no, ${found}` : `yes: C reads a login.c with ${found}`;
     },
     answer: 'no, C refuses: the last operation of C is missing',
-    ruleOff: 'J02',
+    plantedBug: 'J02',
     anomaly: 'yes: C reads a login.c with no passwords',
     decidedBy: ['refused', 'C: signed A1 B1 C2'],
   },
@@ -259,14 +247,12 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
       return found.includes('refuses') ? `no, ${found}` : `yes: C reads a login.c with ${found}`;
     },
     answer: 'no, C refuses: the last operation of C is missing',
-    ruleOff: {
-      rule: 'a client must remember its own last version structure (lecture 18, how should U2 validate?)',
-      bug: 'The client keeps its last version structure in memory only.',
-      patches: inFile('sundr/connection.ts', {
-        find: ': JSON.parse(saved);',
-        replace: ': { ...JSON.parse(saved), last: null };',
-      }),
-    },
+    rule: 'a client must remember its own last version structure (lecture 18, how should U2 validate?)',
+    bug: 'The client keeps its last version structure in memory only.',
+    patches: inFile('sundr/connection.ts', {
+      find: ': JSON.parse(saved);',
+      replace: ': { ...JSON.parse(saved), last: null };',
+    }),
     anomaly: 'yes: C reads a login.c with no passwords',
     decidedBy: ['refused', 'C: gone: signed'],
   },
@@ -285,7 +271,7 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
       return found.includes('refuses') ? `no, ${found}` : `yes: C gets ${found}, and notices nothing`;
     },
     answer: 'no, C refuses: neither of A2 B1 C1 and A1 B1 C2 follows the other',
-    ruleOff: 'J03',
+    plantedBug: 'J03',
     anomaly: 'yes: C gets passwords and remote login, and notices nothing',
     decidedBy: ['refused', 'C: signed A2 B2 C3'],
   },
@@ -306,11 +292,9 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
         : 'not at all';
     },
     answer: 'it sees no more updates of the timestamp box',
-    ruleOff: {
-      rule: 'a trusted timestamp box updates a file every 5 seconds, which only one fork can show (lecture 18)',
-      bug: 'There is no such box.',
-      playedOn: programmers,
-    },
+    rule: 'a trusted timestamp box updates a file every 5 seconds, which only one fork can show (lecture 18)',
+    bug: 'There is no such box.',
+    playedOn: programmers,
     anomaly: 'not at all',
     decidedBy: ['read time →', 'read time →'],
   },
@@ -327,14 +311,12 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
       return found === 'no passwords' ? 'no: B reads A’s text' : `yes: B reads ${found}`;
     },
     answer: 'no: B reads A’s text',
-    ruleOff: {
-      rule: 'the file system has the key of each file’s owner, and an i-handle counts if the owner has signed it (lecture 18; paper, §3.2)',
-      bug: 'An i-handle is accepted no matter who signed it.',
-      patches: inFile('sundr/validate.ts', {
-        find: 'if (principals.mayActFor(user, principal)) handles.set(principal, handle);',
-        replace: 'void [principals, user];\n      handles.set(principal, handle);',
-      }),
-    },
+    rule: 'the file system has the key of each file’s owner, and an i-handle counts if the owner has signed it (lecture 18; paper, §3.2)',
+    bug: 'An i-handle is accepted no matter who signed it.',
+    patches: inFile('sundr/validate.ts', {
+      find: 'if (principals.mayActFor(user, principal)) handles.set(principal, handle);',
+      replace: 'void [principals, user];\n      handles.set(principal, handle);',
+    }),
     anomaly: 'yes: B reads C’s text',
   },
 ]);

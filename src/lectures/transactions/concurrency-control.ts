@@ -20,7 +20,7 @@ export const CONCURRENCY_CONTROL_QUESTIONS = askedAbout({ system: twoPhaseCommit
       return inWords(`${x},${Number.parseInt(y ?? '', 10)}`);
     },
     answer: 'T2 sees x = 10 and y = 10: nothing of T1',
-    ruleOff: 'TP01',
+    plantedBug: 'TP01',
     anomaly: 'T2 sees x = 10 and y = 9: half of T1',
     decidedBy: ['T2’s TC → A: get x', 'put x = 11'],
   },
@@ -41,7 +41,7 @@ export const CONCURRENCY_CONTROL_QUESTIONS = askedAbout({ system: twoPhaseCommit
       return inWords(await t2);
     },
     answer: 'T2 sees x = 11 and y = 9: all of T1',
-    ruleOff: 'TP02',
+    plantedBug: 'TP02',
     anomaly: 'T2 sees x = 11 and y = 10: half of T1',
     decidedBy: ['COMMIT ⇒ y = 9', 'T2’s TC → B: get y'],
   },
@@ -58,7 +58,7 @@ export const CONCURRENCY_CONTROL_QUESTIONS = askedAbout({ system: twoPhaseCommit
       return `x = ${(await stage.read(two, 'x')).x}`;
     },
     answer: 'x = 10',
-    ruleOff: 'TP03',
+    plantedBug: 'TP03',
     anomaly: 'x = 11',
     decidedBy: ['put x = 11', 'put x = 11'],
   },
@@ -77,14 +77,12 @@ export const CONCURRENCY_CONTROL_QUESTIONS = askedAbout({ system: twoPhaseCommit
       return `${committed} commits, and ${2 - committed} is aborted`;
     },
     answer: '1 commits, and 1 is aborted',
-    ruleOff: {
-      rule: 'the system must detect a deadlock, and abort a transaction (lecture 11)',
-      bug: 'There is no deadlock detection.',
-      patches: inFile('two-phase-commit/deadlock.ts', {
-        find: 'return cycle.sort().at(-1);',
-        replace: 'return undefined;',
-      }),
-    },
+    rule: 'the system must detect a deadlock, and abort a transaction (lecture 11)',
+    bug: 'There is no deadlock detection.',
+    patches: inFile('two-phase-commit/deadlock.ts', {
+      find: 'return cycle.sort().at(-1);',
+      replace: 'return undefined;',
+    }),
     anomaly: 'both wait forever',
     decidedBy: ['T2’s TC → B: ABORT', 'T2’s TC → A: get x'],
   },
@@ -110,14 +108,12 @@ export const CONCURRENCY_CONTROL_QUESTIONS = askedAbout({ system: twoPhaseCommit
       return `${hasWaited ? 'no, T2 has to wait' : 'yes, T2 does not wait'}: x = ${x}`;
     },
     answer: 'no, T2 has to wait: x = 2',
-    ruleOff: {
-      rule: 'a transaction must acquire a record’s lock before using it (lecture 11)',
-      bug: 'A get takes no lock.',
-      patches: inFile('two-phase-commit/participant.ts', {
-        find: 'const isLocked = await this.#locks.acquire(tid, key);',
-        replace: 'const isLocked = value === undefined || (await this.#locks.acquire(tid, key));',
-      }),
-    },
+    rule: 'a transaction must acquire a record’s lock before using it (lecture 11)',
+    bug: 'A get takes no lock.',
+    patches: inFile('two-phase-commit/participant.ts', {
+      find: 'const isLocked = await this.#locks.acquire(tid, key);',
+      replace: 'const isLocked = value === undefined || (await this.#locks.acquire(tid, key));',
+    }),
     anomaly: 'yes, T2 does not wait: x = 1',
     decidedBy: [/^TC → A: get x/, 'T2’s TC → A: put x = 2'],
   },
@@ -135,11 +131,9 @@ export const CONCURRENCY_CONTROL_QUESTIONS = askedAbout({ system: twoPhaseCommit
       return Promise.race([t2, t1.then(() => 'yes: T2 waits until T1 has ended')]);
     },
     answer: 'no: T2 uses x before T1 gets there',
-    ruleOff: {
-      rule: 'a transaction acquires locks as needed, at the first use (lecture 11, The Question)',
-      bug: 'Every record is locked before any is used.',
-      playedOn: twoPhaseCommitWith({ simpleLocking: 1 }),
-    },
+    rule: 'a transaction acquires locks as needed, at the first use (lecture 11, The Question)',
+    bug: 'Every record is locked before any is used.',
+    playedOn: twoPhaseCommitWith({ simpleLocking: 1 }),
     anomaly: 'yes: T2 waits until T1 has ended',
     decidedBy: ['T2’s TC → A: get x', /^TC → A: get x/],
   },

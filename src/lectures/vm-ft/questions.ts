@@ -53,15 +53,13 @@ export const VM_FT_QUESTIONS = askedAbout({ system: vmFt, topology: rack }, [
       return `Alyssa is told “${lateOrInTime(told)}”, and the staff sees “${lateOrInTime(seen)}”`;
     },
     answer: 'Alyssa is told “in time”, and the staff sees “in time”',
-    ruleOff: {
-      rule: 'the backup ignores its own timer, and sees the interrupt at the same instruction as the primary (lecture 4)',
-      bug: 'The backup handles the interrupts of its own timer.',
-      patches: inFile('vm-ft/hypervisor.ts', {
-        find: "if (this.role !== 'live') return;\n        hardware.setTimeout(() => {",
-        replace:
-          "hardware.setTimeout(() => {\n          if (this.role === 'backup') void vm.interrupt({ type: 'timer', id });",
-      }),
-    },
+    rule: 'the backup ignores its own timer, and sees the interrupt at the same instruction as the primary (lecture 4)',
+    bug: 'The backup handles the interrupts of its own timer.',
+    patches: inFile('vm-ft/hypervisor.ts', {
+      find: "if (this.role !== 'live') return;\n        hardware.setTimeout(() => {",
+      replace:
+        "hardware.setTimeout(() => {\n          if (this.role === 'backup') void vm.interrupt({ type: 'timer', id });",
+    }),
     anomaly: 'Alyssa is told “in time”, and the staff sees “late”',
     decidedBy: ['log: timer', 'backup: after midnight'],
   },
@@ -81,11 +79,9 @@ export const VM_FT_QUESTIONS = askedAbout({ system: vmFt, topology: rack }, [
         : 'no: for the guest, midnight never comes';
     },
     answer: 'yes: the homework is late',
-    ruleOff: {
-      rule: 'a backup that goes live takes over the devices, with the interrupts that the guest still waits for (lecture 4)',
-      bug: 'The guest’s timers die with the primary.',
-      patches: inFile('vm-ft/hypervisor.ts', { find: 'this.#vm.resume();', replace: '' }),
-    },
+    rule: 'a backup that goes live takes over the devices, with the interrupts that the guest still waits for (lecture 4)',
+    bug: 'The guest’s timers die with the primary.',
+    patches: inFile('vm-ft/hypervisor.ts', { find: 'this.#vm.resume();', replace: '' }),
     anomaly: 'no: for the guest, midnight never comes',
     decidedBy: ['backup: after midnight', 'Alyssa in time'],
   },
@@ -104,14 +100,12 @@ export const VM_FT_QUESTIONS = askedAbout({ system: vmFt, topology: rack }, [
       return told?.receipt === seen?.receipt ? 'yes: it has the same number' : 'no: it has another number';
     },
     answer: 'yes: it has the same number',
-    ruleOff: {
-      rule: 'the log has the results of instructions that are not functions of the state (lecture 4)',
-      bug: 'The backup executes such instructions itself.',
-      patches: inFile('vm-ft/hypervisor.ts', {
-        find: "const at = this.#vm.instructions;\n    if (this.role === 'live') {",
-        replace: 'const at = this.#vm.instructions;\n    if (at > 0) {',
-      }),
-    },
+    rule: 'the log has the results of instructions that are not functions of the state (lecture 4)',
+    bug: 'The backup executes such instructions itself.',
+    patches: inFile('vm-ft/hypervisor.ts', {
+      find: "const at = this.#vm.instructions;\n    if (this.role === 'live') {",
+      replace: 'const at = this.#vm.instructions;\n    if (at > 0) {',
+    }),
     anomaly: 'no: it has another number',
     decidedBy: ['log: packet', 'log: packet'],
   },
@@ -132,7 +126,7 @@ export const VM_FT_QUESTIONS = askedAbout({ system: vmFt, topology: rack }, [
       return `the client ${isTold ? 'was told “done”' : 'was told nothing'}, and x = ${(await stage.read(two, 'x')).x}`;
     },
     answer: 'the client was told nothing, and x = 10',
-    ruleOff: 'E01',
+    plantedBug: 'E01',
     anomaly: 'the client was told “done”, and x = 10',
     decidedBy: [/log: packet.*lost/, 'primary → C1: output'],
   },
@@ -151,11 +145,9 @@ export const VM_FT_QUESTIONS = askedAbout({ system: vmFt, topology: rack }, [
       return recordsIn(stage, two);
     },
     answer: 'one record',
-    ruleOff: {
-      rule: 'the backup has the guest’s whole memory, so it detects a duplicate: TCP by its numbers, our guest by XIDs (lecture 4, cut-over)',
-      bug: 'The guest executes every copy of a request.',
-      patches: inFile('rpc/server.ts', { find: 'if (result !== undefined) return { result };', replace: '' }),
-    },
+    rule: 'the backup has the guest’s whole memory, so it detects a duplicate: TCP by its numbers, our guest by XIDs (lecture 4, cut-over)',
+    bug: 'The guest executes every copy of a request.',
+    patches: inFile('rpc/server.ts', { find: 'if (result !== undefined) return { result };', replace: '' }),
     anomaly: '2 records',
     decidedBy: ['C1 → backup: Append', '⇒ list = record, record'],
   },
@@ -170,14 +162,12 @@ export const VM_FT_QUESTIONS = askedAbout({ system: vmFt, topology: rack }, [
       return isServed ? 'the primary goes on alone' : 'the service hangs';
     },
     answer: 'the primary goes on alone',
-    ruleOff: {
-      rule: 'if either machine cannot talk to the other one any more, it provides the service alone (lecture 4, logging channel)',
-      bug: 'Only the backup watches whether the other machine is alive.',
-      patches: inFile('vm-ft/hypervisor.ts', {
-        find: 'else if (this.#hasBackup && isSilent',
-        replace: "else if (this.role === 'backup' && isSilent",
-      }),
-    },
+    rule: 'if either machine cannot talk to the other one any more, it provides the service alone (lecture 4, logging channel)',
+    bug: 'Only the backup watches whether the other machine is alive.',
+    patches: inFile('vm-ft/hypervisor.ts', {
+      find: 'else if (this.#hasBackup && isSilent',
+      replace: "else if (this.role === 'backup' && isSilent",
+    }),
     anomaly: 'the service hangs',
     decidedBy: ['shared disk → primary: won', /log: packet.*lost/],
   },
@@ -198,7 +188,7 @@ export const VM_FT_QUESTIONS = askedAbout({ system: vmFt, topology: rack }, [
         : 'both are served, by two different servers';
     },
     answer: 'only one of the clients is served',
-    ruleOff: 'E02',
+    plantedBug: 'E02',
     anomaly: 'both are served, by two different servers',
     decidedBy: ['lost ⇒ halted', 'backup: live'],
   },
@@ -222,11 +212,9 @@ export const VM_FT_QUESTIONS = askedAbout({ system: vmFt, topology: rack }, [
       return (await reading).x === '1' ? 'yes: the first machine goes live, and has x' : 'no: x is lost';
     },
     answer: 'yes: the first machine goes live, and has x',
-    ruleOff: {
-      rule: 'the test-and-set decides once for each pair of machines (lecture 4, shared disk)',
-      bug: 'All pairs have the same flag on the shared disk, which the first failure has set.',
-      patches: inFile('vm-ft/hypervisor.ts', { find: 'this.#pair = String(hardware.random());', replace: '' }),
-    },
+    rule: 'the test-and-set decides once for each pair of machines (lecture 4, shared disk)',
+    bug: 'All pairs have the same flag on the shared disk, which the first failure has set.',
+    patches: inFile('vm-ft/hypervisor.ts', { find: 'this.#pair = String(hardware.random());', replace: '' }),
     anomaly: 'no: no machine goes live',
     decidedBy: ['first: won', 'lost ⇒ halted'],
   },
@@ -249,7 +237,7 @@ export const VM_FT_QUESTIONS = askedAbout({ system: vmFt, topology: rack }, [
       return isEarly ? 'no: the client is answered before the acknowledgement' : 'yes: the reply waits';
     },
     answer: 'yes: the reply waits',
-    ruleOff: 'E01',
+    plantedBug: 'E01',
     anomaly: 'no: the client is answered before the acknowledgement',
     decidedBy: ['ack (late)', 'primary → C1: output'],
   },
