@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Access, Operation } from '../../src/checker/history.ts';
-import { readCommitted } from '../../src/checker/levels/read-committed.ts';
-import { readUncommitted } from '../../src/checker/levels/read-uncommitted.ts';
+import { levelCalled } from '../../src/checker/registry.ts';
 
 const OPS = { r: 'read', w: 'write', a: 'append' } as const;
 
@@ -25,6 +24,8 @@ test.each([
   ['the same behind an aborted read', 'wz1! | rz1 | ax1 ay1 | ax2 ay2 | rx[1,2] ry[2,1]', 'G0 G1a'],
   ['a value that nobody wrote', 'wx1 | rx7', 'phantom phantom'],
 ])('read uncommitted and read committed judge %s', (_, text, expected) => {
-  const verdicts = [readUncommitted, readCommitted].map((level) => level.check(text.split(' | ').map(transaction)));
+  const verdicts = [levelCalled('read-uncommitted'), levelCalled('read-committed')].map((level) =>
+    level.check(text.split(' | ').map(transaction)),
+  );
   expect(verdicts.map((each) => (each.outcome === 'illegal' ? each.anomaly : each.outcome)).join(' ')).toBe(expected);
 });

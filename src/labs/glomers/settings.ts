@@ -2,8 +2,7 @@ import { unescape as decode } from 'node:querystring';
 import { LabsError } from '../../base/errors.ts';
 import { suggest } from '../../base/suggest.ts';
 import type { Level } from '../../checker/level.ts';
-import { strictSerializability } from '../../checker/levels/strict-serializability.ts';
-import { LEVELS } from '../../checker/registry.ts';
+import { LEVELS, levelCalled } from '../../checker/registry.ts';
 import type { Figures } from '../../testkit/lab-test/observations/maelstrom-words.ts';
 import { FLAGS, type Flag, type FlagHelp, type Flags } from './flags.ts';
 import { TOPOLOGIES } from './topologies.ts';
@@ -54,7 +53,7 @@ const MODELS: Readonly<Record<string, Level>> = {
       level,
     ]),
   ),
-  'strong-serializable': strictSerializability,
+  'strong-serializable': levelCalled('strict-serializability'),
 };
 
 /** Reads Maelstrom's flags, with its defaults. @throws LabsError for a value that a flag cannot have. */

@@ -3,7 +3,7 @@ import { blockHashOf, targetOf, workOf } from '../../../reference/systems/bitcoi
 import { merkleProof, merkleRoot, rootOfProof } from '../../../reference/systems/bitcoin/merkle.ts';
 import { rewardAt } from '../../../reference/systems/bitcoin/rules.ts';
 import { idOf, signedTransaction } from '../../../reference/systems/bitcoin/transaction.ts';
-import { sequentialConsistency } from '../../../src/checker/levels/sequential-consistency.ts';
+import { levelCalled } from '../../../src/checker/registry.ts';
 import { onMesh, paymentOf, pays, person, QUICK_CHAIN } from './mesh.ts';
 
 const { X, Y, Z, Q } = person;
@@ -179,7 +179,7 @@ function doubleSpend(confirmations: number, seed: number) {
 test('lecture 19, most of the hash power: the payment that Z has shipped for disappears, and the checker says so', async () => {
   const { Z: paid, Y: kept, everywhere, history } = await doubleSpend(6, 1);
   expect({ paid, kept, everywhere }).toEqual({ paid: 0, kept: 100, everywhere: true });
-  expect(sequentialConsistency.check(history)).toMatchObject({ outcome: 'illegal' });
+  expect(levelCalled('sequential-consistency').check(history)).toMatchObject({ outcome: 'illegal' });
 });
 
 test('a Merkle proof leads from any transaction to the root', () => {

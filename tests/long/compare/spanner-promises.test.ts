@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { strictSerializability } from '../../../src/checker/levels/strict-serializability.ts';
+import { levelCalled } from '../../../src/checker/registry.ts';
 import type { Measured } from '../../../src/compare/measurements.ts';
 import { historyOf } from '../../../src/compare/measurements.ts';
 import { spanner } from '../../../src/compare/systems/spanner.ts';
@@ -47,5 +47,5 @@ test('lecture 13, what goes wrong with clocks: no problem for read/write transac
     return done;
   });
   expect(measured.length).toBe(36);
-  expect(strictSerializability.check(historyOf(measured)).outcome).toBe('ok');
+  expect(levelCalled('strict-serializability').check(historyOf(measured)).outcome).toBe('ok');
 });
