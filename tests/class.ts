@@ -2,7 +2,7 @@ import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { LAB_BUGS } from '../reference/planted-bugs/labs/index.ts';
 import { known } from '../src/base/assert.ts';
-import { course2022 } from '../src/labs/courses/2022.ts';
+import { findCourse } from '../src/labs/courses/registry.ts';
 
 /** The verdict that grading must reach on a submission. */
 export type ExpectedVerdict =
@@ -40,14 +40,17 @@ export function buggyMembers(reference: string, parts: readonly string[]): Class
 }
 
 function buggyMembersOf(reference: string, id: string): ClassMember[] {
-  const name = course2022.parts.find((part) => part.id === id)?.name;
+  const name = findCourse('2022').parts.find((part) => part.id === id)?.name;
   const bugs = LAB_BUGS.filter(({ part, control }) => part === name && control === undefined);
   if (bugs.length === 0) throw new Error(`no bug is planted in a part ${id} of 2022`);
   return bugs.map((bug) => ({
     id: `bug-${bug.id}-${bug.name}`,
     expected: {
       kind: 'fails',
-      test: known(course2022.tests.find((test) => test.name === bug.scenario)?.id, `test ${bug.scenario} in 2022`),
+      test: known(
+        findCourse('2022').tests.find((test) => test.name === bug.scenario)?.id,
+        `test ${bug.scenario} in 2022`,
+      ),
       properties: bug.expected,
     },
     write(folder) {

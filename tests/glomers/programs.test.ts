@@ -1,7 +1,7 @@
 import { symlinkSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { expect, test } from 'vitest';
-import { gossipGlomers } from '../../src/labs/courses/gossip-glomers.ts';
+import { findCourse } from '../../src/labs/courses/registry.ts';
 import { CHALLENGES } from '../../src/labs/glomers/challenges.ts';
 import { entryFor } from '../../src/labs/glomers/define-test.ts';
 import { findSubmission } from '../../src/submission/find-submission.ts';
@@ -22,7 +22,7 @@ function goFolders(code: string, ...names: string[]): Record<string, string> {
 /** The parts that `labs test` runs in a folder, each with its program. */
 function chosenIn(files: Record<string, string>): string {
   const folder = folderWith(files);
-  const parts = findSubmission(folder).partsIn(gossipGlomers);
+  const parts = findSubmission(folder).partsIn(findCourse('gossip-glomers'));
   const chosen = CHALLENGES.filter(({ id }) => parts.includes(id)).map(({ id, workload }) => {
     const candidates = candidatesFor(entryFor(workload, id), findPrograms(folder));
     return `${id}=${candidates.map(({ path }) => relative(folder, path) || '.')}`;
@@ -31,7 +31,11 @@ function chosenIn(files: Record<string, string>): string {
 }
 
 test('the parts are in the order of the challenges', () => {
-  expect(gossipGlomers.parts.map(({ id }) => id).join(' ')).toBe('1 2 3a 3b 3c 3d 3e 4 5a 5b 5c 6a 6b 6c');
+  expect(
+    findCourse('gossip-glomers')
+      .parts.map(({ id }) => id)
+      .join(' '),
+  ).toBe('1 2 3a 3b 3c 3d 3e 4 5a 5b 5c 6a 6b 6c');
 });
 
 test.each<[string, Record<string, string>, string]>([

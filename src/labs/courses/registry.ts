@@ -1,24 +1,16 @@
 import { LabsError } from '../../base/errors.ts';
 import { suggest } from '../../base/suggest.ts';
-import { course2020 } from './2020.ts';
-import { course2021 } from './2021.ts';
-import { course2022 } from './2022.ts';
-import { course2024 } from './2024.ts';
-import { course2025 } from './2025.ts';
-import { course2026 } from './2026.ts';
-import type { Course } from './course.ts';
-import { gossipGlomers } from './gossip-glomers.ts';
-import { maelstrom } from './maelstrom.ts';
+import { CHALLENGES } from '../glomers/challenges.ts';
+import { typedTestCalled } from '../glomers/typed-test.ts';
+import { type Course, defineCourse } from './course.ts';
+import { YEARS } from './years.ts';
 
 export const COURSES: readonly Course[] = [
-  course2020,
-  course2021,
-  course2022,
-  course2024,
-  course2025,
-  course2026,
-  gossipGlomers,
-  maelstrom,
+  ...YEARS,
+  // The challenges of fly.io and Kyle Kingsbury.
+  defineCourse('gossip-glomers', 'Gossip Glomers', Object.fromEntries(CHALLENGES.map(({ id, name }) => [id, name]))),
+  // The workloads of Maelstrom's own tutorial. Tests that are typed as its flags belong to the same part.
+  { ...defineCourse('maelstrom', 'Maelstrom', { maelstrom: 'maelstrom' }), makeTest: typedTestCalled },
 ];
 
 /** The course that is meant where none is named: in configs and run folders that are older than the choice. */
