@@ -31,7 +31,7 @@ export function claimsAbout({ claims }: System, workload: Workload): string[] {
 }
 
 /** The words that a level has to understand to judge a workload; none when all requests are calls of objects. */
-export function wordsOf({ steps, severalSteps }: Workload): Vocabulary[] {
+export function wordsOf({ steps, severalSteps = 'never' }: Workload): Vocabulary[] {
   const has = (...kinds: readonly string[]) => steps.some((step) => kinds.includes(step));
   const words: Vocabulary[] = [];
   if (has('write', 'add', 'create', 'watch')) words.push('registers');

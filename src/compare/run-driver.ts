@@ -69,7 +69,7 @@ export class RunDriver {
   }
 
   async run(): Promise<SystemRun> {
-    await this.world.sleep(this.#system.warmUpMs);
+    await this.world.sleep(this.#system.warmUpMs ?? 0);
     await this.#system.prepare?.();
     const setUp: Measured[] = [];
     for (const request of this.#plan.workload.setUp ?? []) setUp.push(await this.#ask(0, request));
@@ -115,7 +115,7 @@ export class RunDriver {
   }
 
   async recover(): Promise<number | null> {
-    await this.world.sleep(this.#system.warmUpMs);
+    await this.world.sleep(this.#system.warmUpMs ?? 0);
     await this.#system.prepare?.();
     this.#guard.phase = 'load';
     // The slowest of the probe's writes counts, so one late packet would decide the figure.

@@ -10,8 +10,8 @@ export interface DeployedLectureSystem {
   clients: readonly SimNode[];
   /** Lets a client make a request, if that takes more than {@link Deployment.request}. */
   perform?(client: SimNode, request: Request): Promise<Outcome | undefined>;
-  /** Time for the system to settle before anything is asked of it, ms. */
-  warmUpMs: number;
+  /** Time for the system to settle before anything is asked of it, ms; 0 by default. */
+  warmUpMs?: number;
   /** Of a system with a block chain: the peers that keep it, and the seeds of the keys that have names. */
   chain?: { peers: readonly SimNode[]; people: readonly string[] };
 }
@@ -39,7 +39,7 @@ export interface DeployedSystem extends DeployedLectureSystem {
 /** A kind of step: its `op`, and for a call the object that it is about. */
 export type StepKind = Exclude<Step['op'], 'call'> | `call ${string}`;
 
-/** Support for requests with several steps: `never`, only when all steps are `reads`, or `always` (transactions). */
+/** Support for requests with several steps: `never` (the default), if all are `reads`, or `always` (transactions). */
 export const SEVERAL_STEPS = ['never', 'reads', 'always'] as const;
 export type SeveralSteps = (typeof SEVERAL_STEPS)[number];
 
@@ -75,7 +75,7 @@ export interface System extends LectureSystem {
   tolerates: readonly FaultClass[];
   /** Kinds of steps that its clients support. A workload with other kinds leaves the system out. */
   steps: readonly StepKind[];
-  severalSteps: SeveralSteps;
+  severalSteps?: SeveralSteps;
   /**
    * Factor by which the system is slower than others by nature; 1 by default. The length of its run, of the faults and
    * of its clients' pauses is multiplied by this factor.

@@ -18,7 +18,7 @@ export interface Workload {
   /** Kinds of steps that occur in the requests. */
   steps: readonly StepKind[];
   /** The support for requests with several steps that a system needs. */
-  severalSteps: SeveralSteps;
+  severalSteps?: SeveralSteps;
   /**
    * Number of requests in a comparison, unless the user says another. It leaves every system below its limit, also one
    * that holds locks while messages cross a continent.

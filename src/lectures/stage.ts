@@ -155,7 +155,7 @@ export async function onStage<T>(
   deployment.bootAll();
   try {
     return await world.run(async () => {
-      await world.sleep(deployed.warmUpMs);
+      await world.sleep(deployed.warmUpMs ?? 0);
       const stage = new Stage(world, deployment, deployed);
       tell?.(stage);
       return script(stage);

@@ -3,7 +3,7 @@ import { suggest } from '../../base/suggest.ts';
 import { ALL_FAULTS, FAULT_PLANS } from '../../compare/fault-plans.ts';
 import type { RunPlan } from '../../compare/run-plan.ts';
 import { rolesOf } from '../../compare/run-system.ts';
-import { SEVERAL_STEPS, type SeveralSteps, type System } from '../../compare/system.ts';
+import { SEVERAL_STEPS, type System } from '../../compare/system.ts';
 import { SYSTEMS } from '../../compare/systems/registry.ts';
 import { TOPOLOGIES } from '../../compare/topology.ts';
 import type { Workload } from '../../compare/workload.ts';
@@ -91,7 +91,7 @@ export function chooseSystems(names: readonly string[], workload: Workload): rea
 
 /** Tells whether a system supports a workload's requests. */
 function canRun(system: System, workload: Workload): boolean {
-  const level = (of: { severalSteps: SeveralSteps }) => SEVERAL_STEPS.indexOf(of.severalSteps);
+  const level = ({ severalSteps = 'never' }: System | Workload) => SEVERAL_STEPS.indexOf(severalSteps);
   return workload.steps.every((step) => system.steps.includes(step)) && level(system) >= level(workload);
 }
 

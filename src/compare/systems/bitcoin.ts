@@ -100,7 +100,6 @@ export function bitcoinWith(changes: Partial<BitcoinSettings>): System {
             return () => {};
           },
         },
-        warmUpMs: 0,
         chain: { peers: [...peers, attacker], people: [] },
       };
     },

@@ -55,7 +55,6 @@ export const blockstack: System = {
   claims: ['sequential-consistency'],
   tolerates: ['crash', 'delivery'],
   steps: ['read', 'create'],
-  severalSteps: 'never',
   // A run of 20 s becomes ten hours, in which a registration takes more than one.
   timeScale: (bitcoin.timeScale as number) / 2,
   clientNodes: 9,

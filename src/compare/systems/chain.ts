@@ -16,7 +16,6 @@ function replicated(id: string, title: string, roles: Readonly<Record<string, nu
     // Servers hold their data in memory, so that a power cut of all of them loses everything.
     tolerates: ['crash', 'crashes', 'partition', 'delivery', 'client-crash', 'drift'],
     steps: ['read', 'write'],
-    severalSteps: 'never',
     programs: { module: 'chain' },
     sizes: { of: 'servers', usual: SERVERS, all: [2, 3, 5, 7] },
     deploy(deployment, clients, size = SERVERS) {

@@ -30,7 +30,6 @@ function cops(variant: Pick<System, 'id' | 'title' | 'claims' | 'tradeOff'>, { i
         })),
         // All servers are alike: the first one has as many clients as any other.
         roles: { server: () => known(servers[0], 'server') },
-        warmUpMs: 0,
       };
     },
   };

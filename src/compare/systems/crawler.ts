@@ -20,6 +20,6 @@ export const crawler: LectureSystem = {
     const sites = deployment.sites.slice(1);
     const servers = sites.map((_, i) => deployment.add(`web server ${i}`, 'web', { pages: PAGES }, i + 1));
     const client = deployment.add('crawler', 'crawler', { servers: servers.map(({ id }) => id) });
-    return { servers, clients: [client], warmUpMs: 0 };
+    return { servers, clients: [client] };
   },
 };

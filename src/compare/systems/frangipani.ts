@@ -13,7 +13,6 @@ export const frangipani: System = {
   claims: ['linearizability', 'file-system'],
   tolerates: ['crash', 'partition', 'delivery', 'power-cut', 'client-crash'],
   steps: ['read', 'write', 'append', 'call file-system'],
-  severalSteps: 'never',
   programs: { module: 'frangipani' },
   // Each of them holds a lease, and may have several users.
   clientNodes: 9,

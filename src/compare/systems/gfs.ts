@@ -11,7 +11,6 @@ export const gfs: System = {
   claims: ['record-append'],
   tolerates: ['crash', 'partition', 'delivery', 'power-cut', 'client-crash'],
   steps: ['read', 'append'],
-  severalSteps: 'never',
   programs: { module: 'gfs' },
   sizes: { of: 'chunkservers', usual: CHUNKSERVERS, all: [3, 5, 10, 20] },
   deploy(deployment, clients, size = CHUNKSERVERS) {

@@ -94,7 +94,6 @@ export function memcacheWith({ clusters = 1, coldCluster = 0, gutter = 1, region
         servers,
         clients: webServers,
         roles: { database: () => known(servers[0], 'database'), cache: () => known(servers[SERVERS], 'cache') },
-        warmUpMs: 0,
       };
     },
   };

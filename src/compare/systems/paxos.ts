@@ -14,7 +14,7 @@ export const singleDecree: LectureSystem = {
     const [acceptors, proposers] = [deployment.nextIds(3), deployment.nextIds(3, 3)];
     const add = (letter: string, program: string, ids: readonly number[]) =>
       ids.map((me, i) => deployment.add(`${letter}${i + 1}`, program, { me, acceptors, proposers }, i));
-    return { servers: add('S', 'acceptor', acceptors), clients: add('P', 'proposer', proposers), warmUpMs: 0 };
+    return { servers: add('S', 'acceptor', acceptors), clients: add('P', 'proposer', proposers) };
   },
 };
 
@@ -24,7 +24,6 @@ export const paxos: System = {
   claims: ['linearizability'],
   tolerates: ['crash', 'partition', 'delivery', 'power-cut'],
   steps: ['read', 'write'],
-  severalSteps: 'never',
   programs: { module: 'paxos' },
   sizes: { of: 'replicas', usual: REPLICAS, all: [3, 5, 7] },
   deploy(deployment, clients, size = REPLICAS) {

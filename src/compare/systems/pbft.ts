@@ -11,7 +11,6 @@ export const pbft: System = {
   claims: ['linearizability'],
   tolerates: ['crash', 'partition', 'delivery', 'power-cut', 'lies'],
   steps: ['read', 'write'],
-  severalSteps: 'never',
   // A request takes 29 messages, each of which is signed and checked.
   load: { clientsMax: 12, requestsMax: 300 },
   programs: { module: 'pbft' },
@@ -33,7 +32,6 @@ export const pbft: System = {
       ...deployed,
       roles: { primary: leader, backup: follower },
       actions: { 'lying-primary': letPrimaryLie },
-      warmUpMs: 0,
     };
   },
 };

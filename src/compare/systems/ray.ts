@@ -10,7 +10,6 @@ export const ray: System = {
   claims: ['batch-job'],
   tolerates: ['crash', 'crashes', 'partition', 'delivery', 'power-cut'],
   steps: ['call batch-job'],
-  severalSteps: 'never',
   programs: { module: 'ray' },
   deploy(deployment, clients) {
     const workers = deployment.nextIds(WORKERS);
@@ -21,7 +20,6 @@ export const ray: System = {
       servers: [...nodes, driver],
       clients: deployment.addClients(clients, () => ({ driver: driver.id })),
       roles: { worker: () => firstAlive(nodes), driver: () => driver },
-      warmUpMs: 0,
     };
   },
 };

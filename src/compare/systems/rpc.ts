@@ -8,7 +8,6 @@ function oneServer(
     ...variant,
     claims: ['linearizability'],
     steps: ['read', 'write', 'append'],
-    severalSteps: 'never',
     programs: { module: 'rpc' },
     deploy(deployment, clients) {
       const server = deployment.addServer('server', 'server', { handlerMs });
@@ -16,7 +15,6 @@ function oneServer(
         servers: [server],
         clients: deployment.addClients(clients, () => ({ server: server.id, isBestEffort })),
         roles: { server: () => server },
-        warmUpMs: 0,
       };
     },
   };

@@ -13,7 +13,6 @@ export const spark: System = {
   claims: ['batch-job'],
   tolerates: ['crash', 'crashes', 'partition', 'delivery', 'power-cut'],
   steps: ['call batch-job'],
-  severalSteps: 'never',
   programs: { module: 'spark' },
   sizes: { of: 'workers', usual: WORKERS, all: [1, 2, 4, 8] },
   deploy(deployment, clients, size = WORKERS) {

@@ -38,7 +38,6 @@ export const vmFt: System = {
   claims: ['linearizability'],
   tolerates: ['crash', 'crashes', 'partition', 'delivery', 'power-cut', 'client-crash', 'drift'],
   steps: ['read', 'write', 'append'],
-  severalSteps: 'never',
   programs: { module: 'vm-ft' },
   deploy(deployment, clients) {
     const { servers, ...deployed } = deployGuest(deployment, clients, 'key-value', {});

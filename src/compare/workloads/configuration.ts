@@ -8,7 +8,6 @@ export const configuration: Workload = {
   id: 'configuration',
   title: `a configuration of ${FILES} files, which clients read and watch; one request in five changes it`,
   steps: ['read', 'write', 'watch'],
-  severalSteps: 'never',
   usualRequests: 2_000,
   next({ id, random }) {
     const key = `file ${random.int(1, FILES)}`;

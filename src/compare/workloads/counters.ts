@@ -7,7 +7,6 @@ export const counters: Workload = {
   id: 'counters',
   title: `${COUNTERS} counters, which all clients read and increment`,
   steps: ['read', 'add'],
-  severalSteps: 'never',
   usualRequests: 400,
   next({ random }) {
     const key = `counter ${random.int(1, COUNTERS)}`;

@@ -9,7 +9,6 @@ export const jobs: Workload = {
   id: 'jobs',
   title: 'small batch jobs: word counts, and computations on graphs',
   steps: ['call batch-job'],
-  severalSteps: 'never',
   usualRequests: 100,
   next: ({ random }) => [{ op: 'call', object: 'batch-job', input: jobOf(random) }],
 };

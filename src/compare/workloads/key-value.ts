@@ -10,7 +10,6 @@ function keyValue(id: string, title: string, readShare: number): Workload {
     id,
     title,
     steps: ['read', 'write'],
-    severalSteps: 'never',
     usualRequests: 2_000,
     next({ id, random }) {
       const key = `key ${scrambledZipf(random, KEYS)}`;

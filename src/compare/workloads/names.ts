@@ -7,7 +7,6 @@ export const names: Workload = {
   id: 'names',
   title: `all clients register and look up the same ${NAMES} names`,
   steps: ['read', 'create'],
-  severalSteps: 'never',
   usualRequests: 100,
   next({ id, random }) {
     const key = `name-${random.int(0, NAMES - 1)}`;

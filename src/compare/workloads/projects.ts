@@ -11,7 +11,6 @@ export const projects: Workload = {
   id: 'projects',
   title: `clients create, rename, remove and list files in ${PROJECTS} projects, mostly their own`,
   steps: ['call file-system'],
-  severalSteps: 'never',
   usualRequests: 1_000,
   setUp: Array.from({ length: PROJECTS }, (_, i) => ['', '/src', '/doc'].map((below) => `/project-${i}${below}`))
     .flat()

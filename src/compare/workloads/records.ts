@@ -9,7 +9,6 @@ export const records: Workload = {
   id: 'records',
   title: `clients append records of ${RECORD_BYTES} bytes to ${FILES} files; one request in ten reads a file`,
   steps: ['read', 'append'],
-  severalSteps: 'never',
   usualRequests: 2_000,
   next({ id, random }) {
     const key = `file ${random.int(0, FILES - 1)}`;
