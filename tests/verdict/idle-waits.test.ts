@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { pause } from '../../src/harness/faults/pause.ts';
+import { pause } from '../../src/harness/faults/node-faults.ts';
 import type { NodeSpec, SimNode } from '../../src/harness/nodes/sim-node.ts';
 import type { World } from '../../src/harness/world.ts';
 import type { Evidence } from '../../src/testkit/lab-test/evidence.ts';

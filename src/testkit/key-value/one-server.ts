@@ -1,5 +1,5 @@
 import { everyCallReturns, serverHasTheData } from '../../contract/services.ts';
-import type { LinkQuality } from '../../harness/faults/link-quality.ts';
+import type { LinkQuality } from '../../harness/faults/link-faults.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
 import type { World } from '../../harness/world.ts';

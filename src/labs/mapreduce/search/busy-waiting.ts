@@ -1,4 +1,4 @@
-import { pause } from '../../../harness/faults/pause.ts';
+import { pause } from '../../../harness/faults/node-faults.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { World } from '../../../harness/world.ts';
 
