@@ -85,7 +85,9 @@ export function eventsOf(
   const titled = (words: string) => `${words}${legend && ` (${legend})`}:`;
   const otherwise = titled(full.failure && !all.some(({ mark }) => mark) ? 'The last moments' : 'In the order of time');
   if (full.history === undefined || !options.hasSteps) return { title: otherwise, rows };
-  const title = titled(`The history of ${shownLine(full.history.subject, 60)}${options.isWhole ? '' : ', in short'}`);
+  const { subject, gist } = full.history;
+  const extent = options.isWhole ? (gist ? `, in which ${shownLine(gist)}` : '') : ', in short';
+  const title = titled(`The history of ${shownLine(subject, 60)}${extent}`);
   return { title, rows, refersTo: { rows: ofHistory, otherwise } };
 }
 

@@ -6,6 +6,7 @@ import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { shorten, showCall } from '../record/describe-step.ts';
 import type { History, HistoryRow } from '../trail/history.ts';
+import { nearestRows } from '../trail/history-of.ts';
 import type { Trail } from '../trail/trail.ts';
 import { explainStall } from '../waits/explain-stall.ts';
 import { hangTableOf } from '../waits/hang-table.ts';
@@ -19,8 +20,9 @@ import { groupLabel } from './shard-groups.ts';
 /** What was seen in a key/value store that has failed: the story of a wrong value, or what a waiting client sees. */
 export interface StoreFacts {
   trail: Trail;
-  story?: KeyStory;
-  history?: History;
+  story?: KeyStory | undefined;
+  history?: History | undefined;
+  /** The waiting client's view, or else the history in short. */
   table?: Omit<FactTable, 'position'>;
 }
 
@@ -39,17 +41,17 @@ export function storeFactsOf(
   if (hang !== undefined)
     return { trail, table: { ...tableOf(hang.title, hang.rows), showsFailure: hang.showsFailure } };
   const story = code && keyStoryOf(trail, code);
-  const history = code && story && keyHistoryOf(run, code, story);
-  const rows = history?.rows ?? rowsWithoutVariables(trail, failure);
-  if (rows.length === 0) return { trail };
+  const whole = code && story && keyHistoryOf(run, code, story);
+  const short = whole?.rows.filter(({ isInShort }) => isInShort) ?? rowsWithoutVariables(trail, failure);
+  if (whole === undefined && short.length === 0) return { trail };
   const { isTwice, write, executions = [] } = story ?? {};
   const twice = isTwice && write && `${showCall(run.method(write.method), [write.text])} is executed twice`;
-  const clause = twice || failure.clientsSaw;
-  const title = `The history of key ${shorten(key ?? '')}, in ${clause ? `which ${clause}` : 'short'}`;
-  const table = tableOf(title, shortRows(run, rows, executions));
+  const gist = twice || failure.clientsSaw;
+  const title = `The history of key ${shorten(key ?? '')}, in ${gist ? `which ${gist}` : 'short'}`;
+  const table = tableOf(title, shortRows(run, short, executions));
   // Without evidence, the operation is only the last one that has returned.
   const showsFailure = failure.evidence.length > 0 && table.rows.some(({ event }) => event === operation?.end);
-  return { trail, ...(story && history && { story, history }), table: { ...table, showsFailure } };
+  return { trail, story, history: whole && nearestRows({ ...whole, gist }, short), table: { ...table, showsFailure } };
 }
 
 /** The log entries of the write that has gone wrong, and the wrong result. */
@@ -60,14 +62,13 @@ function rowsWithoutVariables(trail: Trail, failure: RunFailure): HistoryRow[] {
   const entries = write
     ? executionsOf(trail, write, []).flatMap(({ entry }) => (entry ? rowOfEntry(run, entry, write) : []))
     : [];
-  const end = { event: operation.end, nodes: [operation.node], text: describeEnd(run, operation), isInShort: true };
+  const end = { event: operation.end, nodes: [operation.node], text: describeEnd(run, operation) };
   const rows = [...entries.slice(0, ENTRIES_MAX), end].sort((a, b) => a.event - b.event);
   return entries.length > 0 || failure.clientsSaw ? rows : [];
 }
 
 /** An execution names the server that has made it first. Any other change of several replicas is that of their group. */
-function shortRows(run: RecordedRun, rows: readonly HistoryRow[], executions: readonly Execution[]): TableRow[] {
-  const short = rows.filter(({ isInShort }) => isInShort);
+function shortRows(run: RecordedRun, short: readonly HistoryRow[], executions: readonly Execution[]): TableRow[] {
   const width = timeOf(run, short.at(-1)?.event ?? 0).length;
   return short.map(({ event, nodes: [node = 0, other], text, place }) => {
     const isOfOne = other === undefined || executions.some(({ store }) => store?.step.event === event);

@@ -23,18 +23,14 @@ interface Known extends Facts {
   code: ParsedCode;
   keyEvents: readonly KeyEvent[];
   trail: Trail | undefined;
-  /** The history of a key, whose replicas are joined already. */
-  ofKey?: History | undefined;
 }
 
 /** Of a longer history, the rows nearest to a key event are kept. */
 const ROWS_MAX = 60;
 
-/** The history of the file, task, key, configuration, request or log index that a failure names. */
+/** The history of the file, task, configuration, request or log index that a failure names. */
 export function historyOf(known: Known): History | undefined {
-  const { failure, trail, ofKey } = known;
-  const inBrief = ofKey?.rows.filter(({ isInShort }) => isInShort) ?? [];
-  if (ofKey !== undefined) return nearestRows(ofKey, inBrief);
+  const { failure, trail } = known;
   if (trail !== undefined) return inShort(known, trail.isJob ? (ofFile(known) ?? ofTask(known)) : ofService(known));
   return failure.kind === 'crash' || failure.evidence.some(({ place }) => place)
     ? undefined
@@ -46,7 +42,7 @@ function inShort({ keyEvents, failure }: Known, history: History | undefined): H
   return nearestRows({ ...history, rows: folded(history.rows, keyEvents) }, [failure, ...keyEvents]);
 }
 
-function nearestRows(history: History, moments: readonly { event: number }[]): History {
+export function nearestRows(history: History, moments: readonly { event: number }[]): History {
   const events = moments.map(({ event }) => event);
   const distance = ({ event }: HistoryRow) => Math.min(...events.map((each) => Math.abs(each - event)));
   const { rows } = history;

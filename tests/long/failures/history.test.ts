@@ -78,7 +78,8 @@ describe('the screen has the history of', () => {
   });
 
   test('a key, on each server', async () => {
-    const { history, screen } = await shown('kvraft/snapshots/retry-after-restore', [forgetsSessions]);
+    const { history, screen, whole } = await shown('kvraft/snapshots/retry-after-restore', [forgetsSessions]);
+    expect(whole.match(/^The history of .*/gm)).toEqual([expect.stringContaining('is executed twice')]);
     expect(screen).toMatch(/^The history of key "k", in which append\("x once y"\) is executed twice:$/m);
     expect(screen).toMatch(/ applies append\("x once y"\) .* → "… once yx once y" \[kv-store\.ts:\d+\]$/m);
     const doubled = history.rows.filter(({ text }) => text.endsWith(' → "… once yx once y"'));
