@@ -67,27 +67,28 @@ const ENDING_ROWS = 12;
 /** At most this many steps of a trail are told beside its key events: their statements and variables need room, too. */
 const TOUCHES_MAX = { besideMistake: 3, otherwise: 5 };
 
-/** The thing that failed outside Raft, the steps that have touched it, and those whose statements have decided. */
+/** What is told of the thing that failed outside Raft. */
 export interface Followed {
-  trail: { isJob: boolean };
+  isJob: boolean;
   touches: readonly Touch[];
-  foci: readonly { event: number }[];
+  /** The steps from which the wrong result has come, if no key event is marked. The most important is first. */
+  origins: readonly number[];
 }
 
 /** The findings about a run that failed. */
-export interface Diagnosis<F extends Followed = Followed> {
+export interface Diagnosis {
   isHang: boolean;
   /** The steps that prove the failure, in the order of time. */
   keyEvents: readonly KeyEvent[];
-  followed: F | undefined;
+  followed: Followed | undefined;
 }
 
 /** Chooses what to tell of a run, and sums up the rest. It is given the diagnosis, so that a page's script needs no search. */
-export class ExplainedEvents<F extends Followed = Followed> implements Diagnosis<F> {
+export class ExplainedEvents implements Diagnosis {
   readonly run: RecordedRun;
   readonly isHang: boolean;
   readonly keyEvents: readonly KeyEvent[];
-  readonly followed: F | undefined;
+  readonly followed: Followed | undefined;
   /** The faults that are told whatever else is left out. */
   readonly neededFaults: readonly FaultRow[];
   readonly #items: readonly Item[];
@@ -100,7 +101,7 @@ export class ExplainedEvents<F extends Followed = Followed> implements Diagnosis
    * @param diagnosis null for a run that passed. Its explanation is made of elections, faults and what clients were told.
    * @param rowsMax the most rows, besides folds, that tell the explanation before anybody asks for more.
    */
-  constructor(run: RecordedRun, diagnosis: Diagnosis<F> | null, rowsMax: number = Number.POSITIVE_INFINITY) {
+  constructor(run: RecordedRun, diagnosis: Diagnosis | null, rowsMax: number = Number.POSITIVE_INFINITY) {
     this.run = run;
     this.isHang = diagnosis?.isHang ?? false;
     this.keyEvents = diagnosis?.keyEvents ?? [];
@@ -119,7 +120,7 @@ export class ExplainedEvents<F extends Followed = Followed> implements Diagnosis
       ...this.keyEvents.filter(({ role }) => role === 'mistake'),
       ...this.keyEvents.filter(({ isCause }) => isCause).reverse(),
     ];
-    return [...new Set([...marked, ...(this.followed?.foci ?? [])].map(({ event }) => event))];
+    return [...new Set([...marked.map(({ event }) => event), ...(this.followed?.origins ?? [])])];
   }
 
   /** The event at which to begin: the mistake, or else what came of it. A run that passed begins with its explanation. */
@@ -268,8 +269,8 @@ export class ExplainedEvents<F extends Followed = Followed> implements Diagnosis
 
   /** The key events, and the steps of their trail that matter most; undefined if there is no trail to follow. */
   #alongTrail(): Set<number> | undefined {
-    if (!this.followed?.touches.length && !this.followed?.trail.isJob) return undefined;
-    const events = new Set([...this.keyEvents, ...this.followed.foci].map(({ event }) => event));
+    if (!this.followed?.touches.length && !this.followed?.isJob) return undefined;
+    const events = new Set([...this.keyEvents.map(({ event }) => event), ...this.followed.origins]);
     const most = TOUCHES_MAX[this.keyEvents.some(({ role }) => role === 'mistake') ? 'besideMistake' : 'otherwise'];
     const more = this.followed.touches.filter(({ event }) => !events.has(event)).slice(0, most);
     return new Set([...events, ...more.map(({ event }) => event)].flatMap((event) => this.#placeOf(event) ?? []));
@@ -279,8 +280,8 @@ export class ExplainedEvents<F extends Followed = Followed> implements Diagnosis
   #choose(): Set<number> {
     if (this.keyEvents.length === 0 && this.run.record.original) return this.#ending();
     const events = this.keyEvents.flatMap(({ event }) => [event, ...causesOf(this.run, event)]);
-    const foci = this.followed?.foci.map(({ event }) => event) ?? [];
-    const steps = new Set([...events, ...foci].flatMap((event) => this.#placeOf(event) ?? []));
+    const origins = this.followed?.origins ?? [];
+    const steps = new Set([...events, ...origins].flatMap((event) => this.#placeOf(event) ?? []));
     const told = new Set(steps);
     const inOrder = [...steps].sort((a, b) => a - b);
     for (const [position, from] of inOrder.entries()) {

@@ -107,7 +107,7 @@ function Card({ page, keyEvent, position }: { page: PageState; keyEvent: KeyEven
         </span>
         <strong>{capital(text)}</strong>
         {/* If the trail is that of a service, Raft has kept its rules, and its state would only distract. */}
-        {explanation.followed?.trail.isJob === false ? null : <Figure page={page} step={step} named={keyEvent.index} />}
+        {explanation.followed?.isJob === false ? null : <Figure page={page} step={step} named={keyEvent.index} />}
       </button>
     </li>
   );
