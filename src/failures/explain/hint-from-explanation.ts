@@ -4,7 +4,7 @@ import { withGoNames } from '../../testkit/lab-test/go-names.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import { hasOwnPlace, type RunFailure } from '../../testkit/lab-test/test-run.ts';
 import type { KeyEvent } from '../obligations/key-event.ts';
-import { RULES, type RuleName } from '../obligations/rules.ts';
+import { RULES } from '../obligations/rules.ts';
 import { hasService } from '../record/requests.ts';
 
 const SEEN_CHARS_MAX = 240;
@@ -36,14 +36,11 @@ export function hintNamesStep(explanation: Told, failure: RunFailure): boolean {
 }
 
 /** The rule that an explanation shows to be broken, and the step that breaks it, in words. */
-export function brokenRule(
-  explanation: Told,
-  failure: RunFailure,
-): { name: RuleName; rule: string; step: string } | undefined {
+export function brokenRule(explanation: Told, failure: RunFailure): { step: string; rule: string } | undefined {
   const { rule: name, text = '' } = mistakeIn(explanation, failure) ?? {};
   if (name === undefined) return undefined;
   const rule = explanation.run.record.hasGoNames ? withGoNames(RULES[name]) : RULES[name];
-  return { name, rule, step: shownLine(text, SEEN_CHARS_MAX) };
+  return { step: shownLine(text, SEEN_CHARS_MAX), rule };
 }
 
 /** The step that is proved wrong. */

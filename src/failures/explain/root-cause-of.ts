@@ -20,7 +20,6 @@ import type { RuleName } from '../obligations/rules.ts';
 import type { SourceFiles } from '../own-code/source-files.ts';
 import { isInAccessor, isInHelper } from '../slice/frames.ts';
 import type { FullExplanation } from './explain-run.ts';
-import { brokenRule } from './hint-from-explanation.ts';
 import { isOfProfile, type NotedPlace, placesOfStack } from './place-of-stack.ts';
 import { besideStall } from './stall-of.ts';
 
@@ -53,7 +52,6 @@ export function rootCauseOf(
     quote(places.map((place) => ({ ...place, file: files.pathOf(place.file) })));
   // Without hints the rule has no words, but it still decides the place and the keys.
   const rule = full?.wrongStep?.rule;
-  const broken = full && brokenRule(full.explanation, full.failure ?? failure);
   const { remarks = [] } = failure;
   const remarkedAt = remarks.flatMap(({ stack = '', isWait }) => (isWait ? [] : placesIn(stack).slice(0, 1)));
   const remarked = quote(remarkedAt);
@@ -100,13 +98,7 @@ export function rootCauseOf(
   const { unsentField: _, ...withoutUnsent } = failure;
   const cause: RootCause = {
     keys: keysOf(full?.code && rule !== 'export-fields' ? withoutUnsent : failure, rule, place, quote(frames)[0]),
-    ...(broken && {
-      mistake: {
-        step: broken.step,
-        rule: [broken.rule, ...(full?.advice ?? [])].join('\n'),
-        ...(rule === 'export-fields' && { readsUnsentField: true }),
-      },
-    }),
+    ...(full?.broken && { mistake: { ...full.broken, ...(rule === 'export-fields' && { readsUnsentField: true }) } }),
     ...(full?.isRefuted && { isRefuted: true }),
     ...(place && { place }),
     ...(full?.code && { isExamined: true }),
