@@ -3,9 +3,9 @@ import { showNumber } from '../../base/show-number.ts';
 import { shownLine, shownText } from '../../base/shown-text.ts';
 import { wrapText } from '../../base/wrap-text.ts';
 import type { CodeOfRun } from '../../failures/own-code/code-of-run.ts';
-import type { Statement } from '../../failures/own-code/own-code.ts';
 import { fieldsOf } from '../../failures/own-code/variable.ts';
 import { describeStep } from '../../failures/record/describe-step.ts';
+import type { Line } from '../../failures/slice/suspect.ts';
 import { showPath } from '../../harness/nodes/variables/value.ts';
 import { ValueWords } from '../../questions/writes.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
@@ -32,8 +32,24 @@ export function headOf(run: RecordedRun, step: RecordedStep): string {
   return `event ${step.event}, ${showNumber(step.atMs)} ms: ${run.name(step.node)} ${describeStep(run, step).text}`;
 }
 
-export function placeOf(statement: Pick<Statement, 'file' | 'line'> | undefined): string {
-  return statement === undefined ? '' : shownLine(`${statement.file}:${statement.line}`);
+export function placeOf({ file, line }: Line): string {
+  return shownLine(`${file}:${line}`);
+}
+
+/** Names a line as `raft.go:12`. */
+export type NameLine = (line: Line) => string;
+
+/** Names lines without the folders that all files of the run share. */
+export function shortNames(files: readonly string[]): NameLine {
+  const folders = files[0]?.match(/[^/\\]*[/\\]/g) ?? [];
+  while (!files.every((file) => file.startsWith(folders.join('')))) folders.pop();
+  const shared = folders.join('');
+  return ({ file, line }) => placeOf({ file: file.startsWith(shared) ? file.slice(shared.length) : file, line });
+}
+
+/** `raft.go:12: if ok { → yes` */
+export function quoteOf(line: Line & { text: string; note?: string | undefined }, name: NameLine): string {
+  return `${name(line)}: ${line.text}${line.note ? ` → ${line.note}` : ''}`;
 }
 
 /** The variables of a node after an event. Those that the event has changed have a mark. */

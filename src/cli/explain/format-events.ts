@@ -10,7 +10,7 @@ import { markedSteps } from '../../report/log/run-log.ts';
 import { certaintyWords } from '../../testkit/lab-test/certainty.ts';
 import { isFirstBoot, type RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { LastMoment } from '../../testkit/lab-test/root-cause.ts';
-import type { NameLine } from './format-quote.ts';
+import { type NameLine, quoteOf } from './format-code.ts';
 import { headsOf } from './time-columns.ts';
 
 const MARKS: Readonly<Record<string, { sign: string; rank: Rank }>> = {
@@ -106,9 +106,7 @@ function withMoments(rows: readonly TimedRow[], full: FullExplanation, options: 
   for (const each of options.moments) {
     const { event, atMs, who, text, lines } = each;
     const rank = rankOfMoment(each, full, options.hasPlace);
-    const quotes = lines.map((line) =>
-      shownLine(`${options.name(line)}: ${line.text}${line.note ? ` → ${line.note}` : ''}`),
-    );
+    const quotes = lines.map((line) => shownLine(quoteOf(line, options.name)));
     const quote = quotes.slice(0, options.isWhole ? undefined : FRAMES_MAX).join('\n') || undefined;
     const moment = explanation.momentNear(each);
     const change = history?.rows.find((row) => row.event === event && row.place && text.includes(row.text))?.text;
