@@ -1,3 +1,4 @@
+import { uniqueBy } from '../../base/group-by.ts';
 import { findReference } from '../../base/reference-path.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
@@ -37,20 +38,12 @@ export interface LayerSearch {
  */
 export async function whichLayer({ results, ...search }: LayerSearch): Promise<Map<PlannedRun, string>> {
   const found = new Map<PlannedRun, string>();
-  const firstFailures = [
-    ...new Map(
-      results
-        .toReversed()
-        .filter(({ run }) => breaksProperty(run) && run.failure?.stuck?.loop !== 'endless')
-        .map((result) => [result.plannedRun.test, result]),
-    ).values(),
-  ];
-  const failing = firstFailures.filter(({ plannedRun }) => plannedRun.test.entry.observesRaft);
-  for (const entry of new Set(failing.map(({ plannedRun }) => plannedRun.test.entry))) {
-    const [quickest] = failing
-      .filter(({ plannedRun }) => plannedRun.test.entry === entry)
-      .sort((a, b) => a.run.events - b.run.events);
-    const { plannedRun, run } = quickest as FinishedRun;
+  const failing = results.filter(
+    ({ plannedRun, run }) =>
+      plannedRun.test.entry.observesRaft && breaksProperty(run) && run.failure?.stuck?.loop !== 'endless',
+  );
+  const firsts = uniqueBy(failing, ({ plannedRun }) => plannedRun.test).sort((a, b) => a.run.events - b.run.events);
+  for (const { plannedRun, run } of uniqueBy(firsts, (each) => each.plannedRun.test.entry)) {
     const sentence = await layerOf(plannedRun, run, search);
     if (sentence !== undefined) found.set(plannedRun, sentence);
   }
@@ -69,13 +62,10 @@ async function layerOf(
   const outcomeWith = async (replaced: LabEntry): Promise<'passes' | 'fails alike' | 'unclear'> => {
     const substitutes = new Map([[replaced, reference]]);
     const plannedRuns = Array.from({ length: SEEDS }, (_, i) => ({ ...plannedRun, seed: seed + i }));
+    const options = { snapshot, substitutes, sandbox: isolation?.sandbox, signal };
+    const mixed = await loadVersion(submission, [test.entry], options);
     const results = await runPlan({
-      submission: await loadVersion(submission, [test.entry], {
-        snapshot,
-        substitutes,
-        sandbox: isolation?.sandbox,
-        signal,
-      }),
+      submission: mixed,
       plannedRuns,
       jobs,
       limits,
