@@ -1,3 +1,4 @@
+import { uniqueBy } from '../../base/group-by.ts';
 import { UNOMITTABLE } from '../../harness/faults/injector.ts';
 import { delaysMessages } from '../../harness/holds.ts';
 import type { Hold } from '../../harness/nodes/hold.ts';
@@ -125,9 +126,9 @@ class Search {
 
   async #try(candidate: Candidate, isBetter = (run: RunResult): boolean => !this.#isLarger(run)): Promise<boolean> {
     const { run, runCorrect, onProgress } = this.#options;
-    const result = await this.#count(run(this.#mayGoOn(candidate)));
+    const result = await this.#play(run, candidate);
     if (!this.#isSame(result) || !isBetter(result)) return false;
-    if (runCorrect !== undefined && this.#isSame(await this.#count(runCorrect(this.#mayGoOn(candidate))))) return false;
+    if (runCorrect !== undefined && this.#isSame(await this.#play(runCorrect, candidate))) return false;
     this.best = { ...candidate, run: result, runs: this.#runs };
     onProgress?.(this.best);
     return true;
@@ -146,15 +147,11 @@ class Search {
     return faults.length > run.faults.length || virtualMs > MOST_GROWTH * run.virtualMs;
   }
 
-  #mayGoOn(candidate: Candidate): Candidate {
+  async #play(play: ShrinkOptions['run'], candidate: Candidate): Promise<RunResult> {
     const { maxRuns, maxEvents, signal } = this.#options;
     if (this.#runs >= maxRuns || this.#events >= maxEvents || signal?.aborted) throw new Enough();
-    return candidate;
-  }
-
-  async #count(running: Promise<RunResult>): Promise<RunResult> {
-    const run = await running;
-    if (this.#options.signal?.aborted) throw new Enough();
+    const run = await play(candidate);
+    if (signal?.aborted) throw new Enough();
     this.#runs++;
     this.#events += run.events;
     return run;
@@ -220,7 +217,7 @@ class Search {
     const { holds = [], failure } = this.best.run;
     if (holds.length === 0 || (await this.#accepts({ holds: [] }))) return;
     const suspects = [...(failure?.holds ?? []), ...holds.toReversed()].map(({ hold }) => hold);
-    const first = suspects.filter(({ at }, place) => suspects.findIndex((other) => other.at === at) === place);
+    const first = uniqueBy(suspects, ({ at }) => at);
     const { seed, variation } = this.best;
     for (const { at, ms: ownMs } of first.slice(0, SITES_TRIED)) {
       for (const ms of new Set([LONG_HOLD_MS, ownMs])) {
