@@ -45,7 +45,6 @@ export interface FoldRow {
   kind: 'fold';
   /** Names the fold as long as the explanation is the same. */
   id: string;
-  detail: Detail;
   /** The first and the last moment inside. */
   moment: number;
   lastMoment: number;
@@ -211,18 +210,8 @@ export class ExplainedEvents implements Diagnosis {
     const [first, last] = [items[0]!, known(items.at(-1), 'step in the fold')];
     const steps = items.flatMap((item) => (isFault(item) ? [] : item));
     const faults = items.flatMap((item) => (isFault(item) ? item.faults : []));
-    return [
-      {
-        kind: 'fold',
-        id,
-        detail,
-        moment: momentOf(first),
-        lastMoment: momentOf(last),
-        atMs: first.atMs,
-        untilMs: last.atMs,
-        ...summarise(this.run, steps, faults),
-      },
-    ];
+    const extent = { moment: momentOf(first), lastMoment: momentOf(last), atMs: first.atMs, untilMs: last.atMs };
+    return [{ kind: 'fold', id, ...extent, ...summarise(this.run, steps, faults) }];
   }
 
   #isShown(place: number, detail: Detail, filter: Filter | undefined): boolean {

@@ -8,11 +8,12 @@ import { msBetween } from '../obligations/obligation.ts';
 import { raftVariables } from '../obligations/raft/raft-variables.ts';
 import { describeStep, nameOf, shorten } from '../record/describe-step.ts';
 import { SlicedRun } from '../slice/sliced-run.ts';
+import type { Line } from '../slice/suspect.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
 import type { History, HistoryRow } from '../trail/history.ts';
 import { showRequest } from '../waits/exchange.ts';
 import { ofAnswer } from '../waits/executed-lines.ts';
-import { type Line, type LinesIn, PATIENCE_MS, type Wait } from '../waits/wait.ts';
+import { type LinesIn, PATIENCE_MS, type Wait } from '../waits/wait.ts';
 import type { Explanation } from './explanation.ts';
 import { faultsText } from './key-rows.ts';
 

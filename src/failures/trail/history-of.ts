@@ -100,7 +100,7 @@ function ofIndex(known: Known): History | undefined {
       .map(({ command }) => ({ event, nodes: [node], text: `applies ${showCommand(run.value(command))}` })),
   );
   const changes = changesOfIndex(run, code, index).filter(({ step }) => isOwn(step.node));
-  return { ...ofChanges(known, `index ${index}`, changes, applies), index };
+  return ofChanges(known, `index ${index}`, changes, applies);
 }
 
 /** The variables that hold a configuration, or else each copy of the request that has failed. */

@@ -8,8 +8,6 @@ export interface History {
   rows: readonly HistoryRow[];
   /** Present if the subject is one of the student's variables: its name, as `--var` takes it. */
   variable?: string | undefined;
-  /** Present if the subject is a log index. */
-  index?: number;
 }
 
 export interface HistoryRow {

@@ -4,6 +4,7 @@ import type { RecordedMessage, RecordedStep } from '../../testkit/lab-test/obser
 import type { LineRole } from '../../testkit/lab-test/root-cause.ts';
 import type { KeyEvent } from '../obligations/key-event.ts';
 import type { Criterion } from '../slice/focus.ts';
+import type { Line } from '../slice/suspect.ts';
 
 /** The ends of an RPC. An earlier one says more about a wait than a later one. */
 export const ENDS = ['unanswered', 'refused', 'retried', 'redirected', 'unheard', 'answered', 'lost'] as const;
@@ -38,10 +39,7 @@ export interface Wait {
     | undefined;
 }
 
-/** A line of a file, which has its path in the submission. */
-export type Line = { file: string; line: number };
-
-/** Finds the student's lines in a recorded stack. */
+/** Finds the student's lines in a recorded stack. Their files have their paths in the submission. */
 export type LinesIn = (stack?: string) => Line[];
 
 /** A line at which a goroutine was seen. The note is the outcome of a condition, or what the line waits for.
