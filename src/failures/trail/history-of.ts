@@ -1,4 +1,5 @@
 import { showPath } from '../../harness/nodes/variables/value.ts';
+import type { Json } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { KeyEvent } from '../obligations/key-event.ts';
 import { type Facts, stepsOf } from '../obligations/obligation.ts';
 import { configsIn } from '../obligations/services/configurations.ts';
@@ -13,9 +14,8 @@ import type { Suspect } from '../slice/suspect.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
 import { ANY_INDEX } from '../source/syntax.ts';
 import type { History, HistoryRow } from './history.ts';
-import { holdingsOf } from './holdings.ts';
+import { holdingsOf, pathsMarked } from './holdings.ts';
 import { changesOfIndex, indexOf } from './index-history.ts';
-import { statesOf } from './job-trail.ts';
 import { copiesOf } from './touches.ts';
 import type { Trail } from './trail.ts';
 
@@ -143,13 +143,23 @@ export function historyOfValue(known: Known, suspects: readonly Suspect[]): Hist
   return inShort(known, { ...ofChanges(known, `${variable} on ${run.name(node)}`, changes), variable });
 }
 
-/** The coordinator's variables for the task that a key event hands out, or is a part of. */
+/** The coordinator's variables for the task of a key event. They are found by the numbers and names in the reply that hands it out. */
 function ofTask(known: Known): History | undefined {
-  const isKey = (event: number | undefined) => known.keyEvents.some((each) => each.event === event);
-  const attempt = taskAttemptsOf(known.run).find(
-    ({ given, steps }) => isKey(given.replied) || steps.some(({ event }) => isKey(event)),
-  );
-  return attempt && ofChanges(known, 'the task', statesOf(known, attempt));
+  const { run, code, keyEvents } = known;
+  const isKey = (event: number | undefined) => keyEvents.some((each) => each.event === event);
+  const attempts = taskAttemptsOf(run);
+  const attempt = attempts.find(({ given, steps }) => isKey(given.replied) || steps.some(({ event }) => isKey(event)));
+  if (attempt === undefined) return undefined;
+  const marks = leavesOf(run.value(attempt.given.value)).map((leaf) => `[${JSON.stringify(leaf)}]`);
+  const givings = attempts.flatMap(({ task, given }) => (task === attempt.task && run.step(given.replied)) || []);
+  // The step that hands a task out may also finish another one.
+  const each = givings.map((step) => pathsMarked(code, [step], marks));
+  const paths = each[0]?.filter((path) => each.every((some) => some.some((other) => other.join() === path.join())));
+  return ofChanges(known, 'the task', holdingsOf(run, code, paths?.slice(-2) ?? []));
+}
+
+function leavesOf(value: Json): Json[] {
+  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(leavesOf) : [value];
 }
 
 /** The file of a key event, or else one that was missed or emptied after it had been written. Its earlier names count, too. */

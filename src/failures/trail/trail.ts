@@ -1,3 +1,4 @@
+import { groupBy } from '../../base/group-by.ts';
 import { key2shard as olderKey2shard } from '../../sdk/shardkv.ts';
 import { key2shard } from '../../sdk/shardkv1.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
@@ -5,6 +6,7 @@ import type { TextId } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { Facts, ToldFailure } from '../obligations/obligation.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { operationIn } from '../record/describe-step.ts';
+import { fileOperationsOf } from '../record/file-operations.ts';
 import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
 import {
   type Attempts,
@@ -15,10 +17,9 @@ import {
   type Request,
   requestsOf,
 } from '../record/requests.ts';
-import type { TaskAttempt } from '../record/task-attempts.ts';
+import { type TaskAttempt, taskAttemptsOf } from '../record/task-attempts.ts';
 import { pathsOfKey } from '../store/find-variables.ts';
 import { type Holding, holdingsOf } from './holdings.ts';
-import { failedAttempt } from './job-trail.ts';
 import { type Divergence, divergencesOf, replicatedVariables } from './replicas.ts';
 
 /** The thing that failed outside Raft, and everything in the run that has touched it. It is recognized by its content. */
@@ -93,6 +94,22 @@ export function storedConfiguration({ run }: Trail, until: number): Request | un
   const isStored = ({ name, to, err, replied = until }: Request) =>
     name === 'Put' && err === 'OK' && replied < until && run.name(to) === CONFIG_SERVER;
   return requestsOf(run).findLast(isStored);
+}
+
+/** The last attempt of the task that the checker names; else of one that has missed a file, was never reported, or was repeated. */
+function failedAttempt({ run, failure: { evidence, kind } }: Facts): TaskAttempt | undefined {
+  const attempts = taskAttemptsOf(run);
+  const named = attempts.find(({ steps }) => steps.some(({ event }) => event === evidence.at(-1)?.event));
+  const tasks = [...groupBy(attempts, ({ task }) => task).values()].reverse();
+  const unfinished = tasks.find((own) => own.every(({ report }) => report === undefined));
+  const [repeated = []] = tasks.sort((a, b) => b.length - a.length);
+  if (named !== undefined) return attempts.findLast(({ task }) => task === named.task);
+  const made = new Set(fileOperationsOf(run).flatMap(({ isChange, target }) => (isChange ? target : [])));
+  const deprived = attempts.findLast(({ files }) =>
+    files.some((use) => !use.isChange && use.isMissing && made.has(use.name)),
+  );
+  if (kind === 'liveness') return (repeated.length > 2 ? repeated : (unfinished ?? repeated)).at(-1);
+  return deprived ?? (unfinished ?? (repeated.length > 1 ? repeated : [])).at(-1);
 }
 
 function failedOperation(run: RecordedRun, { kind, evidence }: ToldFailure): Attempts | undefined {
