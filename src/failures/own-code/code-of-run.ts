@@ -32,7 +32,9 @@ export class CodeOfRun {
   readonly code: OwnCode;
   readonly variables: VariableHistory;
   readonly #record: RunRecord;
-  readonly #lines = new Map<string, readonly string[]>();
+  readonly linesOf = remembered((file: string): readonly string[] =>
+    Object.hasOwn(this.code.sources, file) ? (this.code.sources[file]?.split(/\r?\n/) ?? []) : [],
+  );
   readonly #ranOn = remembered((path: number): readonly Ran[] => this.#readPath(path));
 
   constructor(code: OwnCode, record: RunRecord) {
@@ -50,12 +52,6 @@ export class CodeOfRun {
 
   siteOf(statement: Statement): number {
     return this.code.statementOf.indexOf(this.code.statements.indexOf(statement));
-  }
-
-  linesOf(file: string): readonly string[] {
-    const text = Object.hasOwn(this.code.sources, file) ? this.code.sources[file] : undefined;
-    if (!this.#lines.has(file)) this.#lines.set(file, text?.split(/\r?\n/) ?? []);
-    return this.#lines.get(file) ?? [];
   }
 
   textOf({ file, line }: Pick<Statement, 'file' | 'line'>): string {

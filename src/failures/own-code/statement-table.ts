@@ -7,10 +7,6 @@ export class StatementTable {
   readonly statements: Statement[] = [];
   readonly #functions = new Map<string, number>();
 
-  textOf(file: string): string {
-    return this.sources.get(file) ?? '';
-  }
-
   /** The position of a function. A function that is named again may grow. */
   functionOf(own: OwnFunction, key: string = `${own.file}:${own.firstLine}`): number {
     const position = this.#functions.get(key) ?? this.functions.push(own) - 1;

@@ -3,9 +3,8 @@ import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorde
 import { termIn } from '../../../testkit/servers/rules/vocabulary.ts';
 import { type Path, type Variable, variableAt } from '../../own-code/variable.ts';
 import { type AnsweredCall, answeredCalls, raftCalls } from '../../record/raft-calls.ts';
-import { isWorkOfHandler } from '../../slice/is-work-of-handler.ts';
 import { SlicedRun } from '../../slice/sliced-run.ts';
-import { isSameField } from '../../slice/sources.ts';
+import { handlerOf, isSameField } from '../../slice/sources.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { mistake } from '../obligation.ts';
 import { type Damage, damageBy } from './damage.ts';
@@ -47,9 +46,20 @@ export function* wrongAppends(run: RecordedRun): Generator<Damage> {
   }
 }
 
+/** One step may run several goroutines, such as the handler and a caller of `Start`. False if the record does not tell them apart. */
 function isWrittenByAnother(run: RecordedRun, { call, list: { writer } }: Answered): boolean {
-  const isInStep = writer.event === call.replied;
-  return isInStep && run instanceof SlicedRun && !isWorkOfHandler(run.sources.trace, call, writer.site);
+  const step = writer.event === call.replied ? run.step(call.replied) : undefined;
+  if (step === undefined || !(run instanceof SlicedRun)) return false;
+  const { trace } = run.sources;
+  const [executions, handler] = [trace.executionsIn(step), handlerOf(trace, call)];
+  const write = executions.findLast(({ stmt }) => stmt === trace.stmtAt(writer.site));
+  const handling = executions.find(({ stmt }) => stmt.func === handler);
+  const [writing, goroutine] = [write, handling].map((each) => each && trace.goroutineAt(each));
+  if (write === undefined || writing === undefined || goroutine === undefined || writing === goroutine) return false;
+  // A handler may hand its request to an event loop, and wait until that has done the work.
+  const own = executions.filter((each) => trace.goroutineAt(each) === goroutine);
+  const last = own.findLast(({ position }) => position < write.position);
+  return last === undefined || last === own.at(-1) || !trace.program.does(last.stmt, 'wait');
 }
 
 /** The calls with entries. A run may end with an apply in the step that would have accepted one. */
