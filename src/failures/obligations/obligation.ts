@@ -1,7 +1,6 @@
 import { known } from '../../base/assert.ts';
 import { groupBy } from '../../base/group-by.ts';
-import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
-import { oncePerRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
+import { oncePerRun, type RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { FailureValues } from '../../testkit/lab-test/test-run.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';

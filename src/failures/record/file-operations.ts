@@ -1,5 +1,4 @@
-import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
-import { oncePerRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
+import { oncePerRun, type RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep, TextId } from '../../testkit/lab-test/observed-run/run-record.ts';
 
 /** A request of a node to the shared files of MapReduce. */

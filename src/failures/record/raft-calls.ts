@@ -1,6 +1,5 @@
 import { groupsOf } from '../../base/group-by.ts';
-import type { Json, RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
-import { oncePerRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
+import { type Json, oncePerRun, type RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedMessage } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { parseMessage } from '../../testkit/servers/rules/parse-message.ts';
 import { type Answer, answerTo, type Call, hidesEntries } from '../../testkit/servers/rules/vocabulary.ts';

@@ -1,5 +1,4 @@
-import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
-import { isFirstBoot, oncePerRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
+import { isFirstBoot, oncePerRun, type RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { sizeOf } from '../../testkit/lab-test/observed-run/saved-text.ts';
 import { groupByNames, type Message, type Step } from '../../testkit/servers/rules/step.ts';

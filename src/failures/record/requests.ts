@@ -1,6 +1,5 @@
 import { groupBy } from '../../base/group-by.ts';
-import type { Json, RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
-import { oncePerRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
+import { type Json, oncePerRun, type RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedMessage } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { field, nameOf, showCommand } from './describe-step.ts';
 import { type Operation, operationsOf } from './operations.ts';

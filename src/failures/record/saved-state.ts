@@ -1,6 +1,5 @@
 import { readJson } from '../../testkit/lab-test/observed-run/read-json.ts';
-import type { Json, RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
-import { oncePerRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
+import { type Json, oncePerRun, type RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import { answeredCalls, commandOfEntry, numberIn, raftCalls, termOfEntry } from './raft-calls.ts';
 import { readGob } from './read-gob.ts';
 

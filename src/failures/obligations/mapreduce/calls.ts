@@ -1,8 +1,7 @@
 import type { ParsedCode } from '../../own-code/parsed-code.ts';
 import { field, nameOf, shorten } from '../../record/describe-step.ts';
 import type { Trail } from '../../trail/trail.ts';
-import type { Obligation } from '../obligation.ts';
-import { firstOf, mistake } from '../obligation.ts';
+import { firstOf, mistake, type Obligation } from '../obligation.ts';
 
 /** Go’s `net/rpc` knows the methods that a worker calls. */
 export const callsKnownMethods: Obligation<Trail> = ({ run, code }) =>

@@ -7,8 +7,7 @@ import { type FileOperation, textOf, writesUpTo } from '../../record/file-operat
 import { attemptAt, showTask, type TaskAttempt, taskAttemptsOf } from '../../record/task-attempts.ts';
 import type { Trail } from '../../trail/trail.ts';
 import type { KeyEvent } from '../key-event.ts';
-import type { Obligation } from '../obligation.ts';
-import { asMistake, cause, firstOf, mistake } from '../obligation.ts';
+import { asMistake, cause, firstOf, mistake, type Obligation } from '../obligation.ts';
 
 /** A file as a task has left it. */
 interface Product {

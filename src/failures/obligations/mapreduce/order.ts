@@ -8,8 +8,7 @@ import { showReply, showTask, type TaskAttempt, taskAttemptsOf } from '../../rec
 import type { Focus } from '../../slice/focus.ts';
 import type { Trail } from '../../trail/trail.ts';
 import type { KeyEvent } from '../key-event.ts';
-import type { Obligation } from '../obligation.ts';
-import { asMistake, cause, firstOf, mistake, stepsOf } from '../obligation.ts';
+import { asMistake, cause, firstOf, mistake, type Obligation, stepsOf } from '../obligation.ts';
 import { coordinatorOf, exitsOf, lastDone } from './job-steps.ts';
 
 const END = Number.POSITIVE_INFINITY;

@@ -1,6 +1,5 @@
 import { showPath } from '../../../harness/nodes/variables/value.ts';
-import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
-import { oncePerRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
+import { oncePerRun, type RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import {
   applyChange,

@@ -1,5 +1,4 @@
-import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
-import { oncePerRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
+import { oncePerRun, type RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { checkStep } from '../../../testkit/servers/rules/check-step.ts';
 import { GroupModel } from '../../../testkit/servers/rules/group-model.ts';

@@ -2,10 +2,8 @@ import { freshReads } from '../../../contract/services.ts';
 import { shorten } from '../../record/describe-step.ts';
 import { groupOf } from '../../record/raft-calls.ts';
 import { attemptsOf, showRequest } from '../../record/requests.ts';
-import type { Trail } from '../../trail/trail.ts';
-import { READ } from '../../trail/trail.ts';
-import type { Obligation } from '../obligation.ts';
-import { mistake, namedIn, seen, stepsOf } from '../obligation.ts';
+import { READ, type Trail } from '../../trail/trail.ts';
+import { mistake, namedIn, type Obligation, seen, stepsOf } from '../obligation.ts';
 
 /** A server that is behind answers no read from its own state. */
 export const readsThroughLog: Obligation<Trail> = ({ run, failure, answer, operation }) => {

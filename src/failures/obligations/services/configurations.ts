@@ -9,11 +9,9 @@ import { field, showCommand } from '../../record/describe-step.ts';
 import { type Attempts, attemptsOf } from '../../record/requests.ts';
 import type { Focus } from '../../slice/focus.ts';
 import { type Holding, holdingsOf } from '../../trail/holdings.ts';
-import type { Trail } from '../../trail/trail.ts';
-import { READ } from '../../trail/trail.ts';
+import { READ, type Trail } from '../../trail/trail.ts';
 import type { KeyEvent } from '../key-event.ts';
-import type { Obligation } from '../obligation.ts';
-import { cause, firstOf, mistake, seen, stepsOf } from '../obligation.ts';
+import { cause, firstOf, mistake, type Obligation, seen, stepsOf } from '../obligation.ts';
 
 /** So many configurations up to the wrong one are followed. */
 const CONFIGS_MAX = 40;

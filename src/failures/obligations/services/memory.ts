@@ -3,8 +3,7 @@ import { showPath } from '../../../harness/nodes/variables/value.ts';
 import { fieldsOf, type Variable } from '../../own-code/variable.ts';
 import { requestsOf } from '../../record/requests.ts';
 import type { Trail } from '../../trail/trail.ts';
-import type { Obligation } from '../obligation.ts';
-import { cause } from '../obligation.ts';
+import { cause, type Obligation } from '../obligation.ts';
 
 /** The room that a number or an entry of a table takes. */
 const ENTRY_BYTES = 16;

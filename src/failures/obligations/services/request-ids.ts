@@ -2,10 +2,8 @@ import { exactlyOnce } from '../../../contract/services.ts';
 import type { Json, RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import { field } from '../../record/describe-step.ts';
 import { type Attempts, attemptsOf, type Request } from '../../record/requests.ts';
-import type { Trail } from '../../trail/trail.ts';
-import { READ } from '../../trail/trail.ts';
-import type { Obligation } from '../obligation.ts';
-import { firstOf, mistake, seen } from '../obligation.ts';
+import { READ, type Trail } from '../../trail/trail.ts';
+import { firstOf, mistake, type Obligation, seen } from '../obligation.ts';
 
 /** A field of a request that tells who asks, or for which time. */
 interface Id {

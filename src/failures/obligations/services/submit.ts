@@ -1,6 +1,5 @@
 import type { Trail } from '../../trail/trail.ts';
-import type { Obligation } from '../obligation.ts';
-import { firstOf, mistake, stepsOf } from '../obligation.ts';
+import { firstOf, mistake, type Obligation, stepsOf } from '../obligation.ts';
 import { wrongRestore } from './restored-state.ts';
 
 /** The counter of a replica is the number of increments in its log. */
