@@ -95,6 +95,7 @@ export const RULES = {
   'fresh-reply':
     'use a new reply struct for every RPC: a field whose value is zero is not sent, so it keeps its old value',
   'output-name': 'the output of reduce task X is named mr-out-X, and no other file has a name that begins with mr-out',
+  'own-files': 'each task has files of its own: mr-X-Y for map task X and reduce task Y, and mr-out-Y for the output',
   'group-by-key':
     'a reduce task sorts or groups the pairs of all its files by key, and calls the reduce function once for each key',
   'keep-inputs': 'keep a task’s input files until the job is finished: another worker may have to run the task again',

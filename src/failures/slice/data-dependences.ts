@@ -87,7 +87,7 @@ function ofOperation(
   const { operator, operands } = expr;
   const [first] = operands;
   if (first === undefined) return [];
-  if (operator === '<-') return ofReceive(sources.trace, asked, first, path);
+  if (operator === '<-') return ofReceive(sources, asked, first, path);
   const inner = operator === 'range' ? [ANY_INDEX, ...path] : ['await', '[:]', '??'].includes(operator) ? path : [];
   return operands.map((each, place) =>
     part(1, asked, each, operator === '?:' ? (place > 0 ? path : []) : place === 0 ? inner : []),

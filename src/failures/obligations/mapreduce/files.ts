@@ -1,13 +1,14 @@
 import { placesIn } from '../../../submission/stack-map.ts';
 import { isOutputName } from '../../../testkit/lab-test/observations/output-files.ts';
 import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
+import type { TextId } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { type FileOperation, fileOperationsOf, showFileOperation, writesUpTo } from '../../record/file-operations.ts';
-import { attemptAt, taskAttemptsOf } from '../../record/task-attempts.ts';
+import { attemptAt, showReply, type TaskAttempt, taskAttemptsOf } from '../../record/task-attempts.ts';
 import { executionAt } from '../../slice/frames.ts';
 import { SlicedRun } from '../../slice/sliced-run.ts';
 import type { Trail } from '../../trail/trail.ts';
 import type { KeyEvent } from '../key-event.ts';
-import { consequence, firstOf, mistake, type Obligation, seen, stepsOf } from '../obligation.ts';
+import { cause, consequence, firstOf, mistake, type Obligation, seen, stepsOf } from '../obligation.ts';
 import { operationsOnKey } from './keys.ts';
 
 /** No other file has the name of an output file. */
@@ -35,11 +36,15 @@ export const outputAppearsWhole: Obligation<Trail> = ({ run, failure }) => {
   ];
 };
 
-/** No operation spoils a file before it is used. */
+/** No operation destroys what another task has written, or spoils a file before it is used. */
 export const filesStayIntact: Obligation<Trail> = (trail) => {
   const { run, attempt } = trail;
   const ofKey = operationsOnKey(trail);
-  const found = firstOf(ofKey.length > 0 ? ofKey : (attempt?.files ?? []), (use) => spoilerOf(run, use));
+  const all = fileOperationsOf(run);
+  const read = new Set(all.flatMap(({ operation, lastWrite }) => (operation === 'read' && lastWrite) || []));
+  const found =
+    firstOf(all, (each) => (read.has(each.destroys!) ? undefined : overwrite(run, each))) ??
+    firstOf(ofKey.length > 0 ? ofKey : (attempt?.files ?? []), (use) => spoilerOf(run, use));
   return crashesElsewhere(trail) ? undefined : found;
 };
 
@@ -51,6 +56,28 @@ function crashesElsewhere({ run, failure: { thrown, stack = '', event } }: Trail
   const { stmt } = executionAt(trace, place, event) ?? {};
   if (stmt === undefined || stmt.text.startsWith('throw')) return false;
   return !trace.program.does(stmt, 'read', 'remove', 'decode', 'exit');
+}
+
+function overwrite(run: RecordedRun, change: FileOperation): KeyEvent[] | undefined {
+  const [own, other] = [attemptAt(run, change.event), attemptAt(run, change.destroys?.event)];
+  if (own === undefined || other?.report === undefined || change.operation === 'remove') return undefined;
+  if (own.task === other.task || own.given.value === other.given.value) return undefined;
+  // Two attempts at one task may differ in their replies and in their files, but not in what they give to the application.
+  const [inputs, others] = [inputsOf(own), new Set(inputsOf(other))];
+  if (inputs.some((input) => others.has(input))) return undefined;
+  if (inputs.length === 0 || others.size === 0) {
+    const replaces = `replaces ${change.target}, which ${run.name(other.node)} has written after the reply ${showReply(run, other.given)}`;
+    return [cause(run, change.event, replaces, { effect: 'rename' })];
+  }
+  const what = `replaces ${change.target}, which holds the result of another task, ${showReply(run, other.given)}`;
+  return [{ ...mistake(run, change.event, what, 'own-files'), effect: 'rename' as const }];
+}
+
+/** The files and keys for which an attempt has called the map or the reduce function. */
+function inputsOf({ steps }: TaskAttempt): TextId[] {
+  return steps.flatMap(({ observes = [] }) =>
+    observes.flatMap(({ topic, value }) => (topic.endsWith('-begin') ? value : [])),
+  );
 }
 
 function spoilerOf(run: RecordedRun, use: FileOperation): KeyEvent[] | undefined {
