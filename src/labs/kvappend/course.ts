@@ -1,4 +1,4 @@
-import { type TestDefinition, TestList } from '../../testkit/verbs.ts';
+import { TestList, type Untitled } from '../../testkit/verbs.ts';
 import type { AppendClerk, KvappendCluster } from './cluster.ts';
 import { memoryIsFreed, oneAtATime } from './contract.ts';
 import { KVAPPEND, type KvappendScenario } from './lab.ts';
@@ -14,7 +14,7 @@ const ROUND_MS = 1_000;
 const OPERATIONS = 40;
 
 /** @param work what so many clients do. */
-function workloadTest(clients: number, work = useOwnKeys): Omit<TestDefinition<KvappendScenario>, 'title'> {
+function workloadTest(clients: number, work = useOwnKeys): Untitled<KvappendScenario> {
   return {
     property: oneAtATime,
     isLong: true,
@@ -23,7 +23,7 @@ function workloadTest(clients: number, work = useOwnKeys): Omit<TestDefinition<K
   };
 }
 
-tests.add('basic', { title: 'one client: gets, puts and appends return the right values', ...workloadTest(1) });
+tests.add('basic', 'one client: gets, puts and appends return the right values', workloadTest(1));
 
 function eachClient(
   cluster: KvappendCluster,
@@ -69,21 +69,17 @@ async function appendToOneKey(cluster: KvappendCluster, clients: number): Promis
   if (hasOwnText || !isIntact) cluster.expectLinearizable();
 }
 
-tests.add('concurrent', {
-  title: 'many clients: concurrent gets, puts and appends are linearizable',
-  ...workloadTest(5),
-});
+tests.add('concurrent', 'many clients: concurrent gets, puts and appends are linearizable', workloadTest(5));
 
-tests.add('unreliable', { title: 'unreliable net, many clients', holdRuns: 1, isUnreliable: true, ...workloadTest(5) });
+tests.add('unreliable', 'unreliable net, many clients', { holdRuns: 1, isUnreliable: true, ...workloadTest(5) });
 
-tests.add('unreliable-one-key', {
-  title: 'concurrent append to same key, unreliable: exactly once on a lossy network',
+tests.add('unreliable-one-key', 'concurrent append to same key, unreliable: exactly once on a lossy network', {
   isUnreliable: true,
   isHistoryBeyondCourse: true,
   ...workloadTest(5, appendToOneKey),
 });
 
-function memoryTest(work: MemoryWork): Omit<TestDefinition<KvappendScenario>, 'title'> {
+function memoryTest(work: MemoryWork): Untitled<KvappendScenario> {
   return {
     property: memoryIsFreed,
     isHistoryBeyondCourse: true,
@@ -92,8 +88,7 @@ function memoryTest(work: MemoryWork): Omit<TestDefinition<KvappendScenario>, 't
   };
 }
 
-tests.add('mem-get', {
-  title: 'memory use get: the server keeps no copy of a value that a get returned',
+tests.add('mem-get', 'memory use get: the server keeps no copy of a value that a get returned', {
   ...memoryTest({
     growthBytesMax: LEFT_OVER_BYTES,
     isAtOnce: true,
@@ -109,8 +104,7 @@ tests.add('mem-get', {
   isHistoryBeyondCourse: false,
 });
 
-tests.add('mem-put', {
-  title: 'memory use put: the server frees a value that a put has replaced',
+tests.add('mem-put', 'memory use put: the server frees a value that a put has replaced', {
   ...memoryTest({
     growthBytesMax: LEFT_OVER_BYTES,
     isAtOnce: true,
@@ -121,8 +115,7 @@ tests.add('mem-put', {
   }),
 });
 
-tests.add('mem-append', {
-  title: 'memory use append: the server keeps few copies of appended data',
+tests.add('mem-append', 'memory use append: the server keeps few copies of appended data', {
   ...memoryTest({
     growthBytesMax: TWO_APPENDS_BYTES,
     isAtOnce: true,
@@ -133,15 +126,13 @@ tests.add('mem-append', {
   }),
 });
 
-tests.add('mem-put-many-clients', {
-  title: 'memory use many put clients: the server keeps little state per client',
+tests.add('mem-put-many-clients', 'memory use many put clients: the server keeps little state per client', {
   goName: 'TestMemPutManyClients',
   isLong: true,
   ...memoryTest(crowdOfWriters),
 });
 
-tests.add('mem-get-many-clients', {
-  title: 'memory use many get clients: the server keeps no state for readers',
+tests.add('mem-get-many-clients', 'memory use many get clients: the server keeps no state for readers', {
   goName: 'TestMemGetManyClients',
   isLong: true,
   ...memoryTest(crowdOfReaders),
@@ -149,8 +140,7 @@ tests.add('mem-get-many-clients', {
 
 const MANY_APPENDS = 100;
 
-tests.add('mem-many-appends', {
-  title: 'memory use many appends: the server frees its replies to earlier appends',
+tests.add('mem-many-appends', 'memory use many appends: the server frees its replies to earlier appends', {
   goName: 'TestMemManyAppends',
   ...memoryTest({
     growthBytesMax: APPEND_FACTOR * MANY_APPENDS * SMALL_BYTES,

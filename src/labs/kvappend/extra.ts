@@ -10,8 +10,7 @@ const WRITES = ['append', 'put'] as const;
 /** The request is carried out in this time. */
 const ARRIVAL_MS = 20;
 
-tests.add('lost-replies', {
-  title: 'a write retried after a lost reply and another client’s write takes effect once',
+tests.add('lost-replies', 'a write retried after a lost reply and another client’s write takes effect once', {
   property: oneAtATime,
   faults: ['the server’s replies lost, while requests still arrive'],
   minimum: { operations: 16, faults: { cut: 8 } },
@@ -35,8 +34,7 @@ tests.add('lost-replies', {
   },
 });
 
-tests.add('odd-texts', {
-  title: 'any string works as a key or value, and the same string may be appended twice',
+tests.add('odd-texts', 'any string works as a key or value, and the same string may be appended twice', {
   property: oneAtATime,
   hint: 'a duplicate is recognized by its key and value, not by its request number; an empty value is taken for a missing one',
   minimum: { operations: 3 * ODD_TEXTS.length },

@@ -17,8 +17,7 @@ import { seenTask } from './task-log.ts';
 /** The course's tests of MapReduce, in its order. */
 export const tests = new TestList(MAPREDUCE_COURSE, 'mapreduce', { goName: 'Test<name>' });
 
-tests.add('wc', {
-  title: 'wc test: a word-count job writes the correct output',
+tests.add('wc', 'wc test: a word-count job writes the correct output', {
   holdRuns: 1,
   property: sequentialEquivalence,
   alsoAbout: [cleanOutput],
@@ -37,8 +36,7 @@ tests.add('wc', {
   }),
 });
 
-tests.add('indexer', {
-  title: 'indexer test: an inverted-index job writes the correct output',
+tests.add('indexer', 'indexer test: an inverted-index job writes the correct output', {
   property: sequentialEquivalence,
   application: 'indexer',
   async run(tester) {
@@ -47,8 +45,7 @@ tests.add('indexer', {
   },
 });
 
-tests.add('map-parallelism', {
-  title: 'map parallelism test: two workers run map tasks at the same time',
+tests.add('map-parallelism', 'map parallelism test: two workers run map tasks at the same time', {
   goName: 'TestMapParallel',
   property: parallelMaps,
   application: 'mtiming',
@@ -59,8 +56,7 @@ tests.add('map-parallelism', {
   check: ({ cluster }) => expectParallelMaps(cluster),
 });
 
-tests.add('reduce-parallelism', {
-  title: 'reduce parallelism test: workers run reduce tasks at the same time',
+tests.add('reduce-parallelism', 'reduce parallelism test: workers run reduce tasks at the same time', {
   goName: 'TestReduceParallel',
   property: parallelReduces,
   application: 'rtiming',
@@ -71,8 +67,7 @@ tests.add('reduce-parallelism', {
   check: ({ cluster }) => expectParallelReduces(cluster),
 });
 
-tests.add('job-count', {
-  title: 'job count test: without failures, each task runs exactly once',
+tests.add('job-count', 'job count test: without failures, each task runs exactly once', {
   property: runOnce,
   application: 'jobcount',
   mustRunOnce: true,
@@ -90,8 +85,7 @@ tests.add('job-count', {
   },
 });
 
-tests.add('early-exit', {
-  title: 'early exit test: no worker or coordinator exits before the job is finished',
+tests.add('early-exit', 'early exit test: no worker or coordinator exits before the job is finished', {
   property: exitWhenFinished,
   alsoAbout: [processesExit],
   application: 'early_exit',
@@ -115,8 +109,7 @@ tests.add('early-exit', {
   },
 });
 
-tests.add('crash', {
-  title: 'crash test: the job finishes correctly although workers crash',
+tests.add('crash', 'crash test: the job finishes correctly although workers crash', {
   goName: 'TestCrashWorker',
   points: 2,
   holdRuns: 2,

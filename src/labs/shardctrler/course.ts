@@ -18,8 +18,7 @@ import { TEST_MULTI } from './originals/test-multi.ts';
 /** The sections of the course's TestBasic, and then those of its TestMulti. */
 export const tests = new TestList(SHARDCTRLER_COURSE, 'shardctrler');
 
-tests.add('basic-leave-join', {
-  title: 'Basic leave/join (TestBasic)',
+tests.add('basic-leave-join', 'Basic leave/join (TestBasic)', {
   sectionOf: 'TestBasic',
   property: membership,
   minimum: { configs: 4 },
@@ -34,8 +33,7 @@ async function joinAndLeave(admin: Admin): Promise<void> {
   await admin.leave(2);
 }
 
-tests.add('historical-queries', {
-  title: 'Historical queries (TestBasic): old configurations never change',
+tests.add('historical-queries', 'Historical queries (TestBasic): old configurations never change', {
   sectionOf: 'TestBasic',
   property: immutableHistory,
   minimum: { configs: 5, faults: { crash: 6, restart: 6 } },
@@ -59,8 +57,7 @@ tests.add('historical-queries', {
 const FIRST = 503;
 const SECOND = 504;
 
-tests.add('move', {
-  title: 'Move (TestBasic): a moved shard is assigned to the requested group',
+tests.add('move', 'Move (TestBasic): a moved shard is assigned to the requested group', {
   sectionOf: 'TestBasic',
   property: exactPlacement,
   minimum: { configs: 2 + SHARDS / 2 },
@@ -78,15 +75,13 @@ tests.add('move', {
   },
 });
 
-tests.add('concurrent-leave-join', {
-  title: 'Concurrent leave/join (TestBasic)',
+tests.add('concurrent-leave-join', 'Concurrent leave/join (TestBasic)', {
   sectionOf: 'TestBasic',
   property: membership,
   run: ({ tester }) => tester.play(TEST_BASIC, 'concurrent'),
 });
 
-tests.add('minimal-transfers-after-joins', {
-  title: 'Minimal transfers after joins (TestBasic, or TestMinimalAgain)',
+tests.add('minimal-transfers-after-joins', 'Minimal transfers after joins (TestBasic, or TestMinimalAgain)', {
   sectionOf: 'TestBasic',
   goNameIn: { 2024: 'TestMinimalAgain' },
   property: minimalTransfer,
@@ -96,8 +91,7 @@ tests.add('minimal-transfers-after-joins', {
   reviews: LATE_GIDS.length + 1,
 });
 
-tests.add('minimal-transfers-after-leaves', {
-  title: 'Minimal transfers after leaves (TestBasic)',
+tests.add('minimal-transfers-after-leaves', 'Minimal transfers after leaves (TestBasic)', {
   sectionOf: 'TestBasic',
   property: minimalTransfer,
   countsMoves: true,
@@ -106,8 +100,7 @@ tests.add('minimal-transfers-after-leaves', {
   reviews: LATE_GIDS.length,
 });
 
-tests.add('multi-leave-join', {
-  title: 'Multi-group join/leave (TestMulti)',
+tests.add('multi-leave-join', 'Multi-group join/leave (TestMulti)', {
   sectionOf: 'TestMulti',
   property: membership,
   minimum: { configs: 4 },
@@ -120,16 +113,14 @@ tests.add('multi-leave-join', {
   },
 });
 
-tests.add('concurrent-multi-leave-join', {
-  title: 'Concurrent multi leave/join (TestMulti)',
+tests.add('concurrent-multi-leave-join', 'Concurrent multi leave/join (TestMulti)', {
   sectionOf: 'TestMulti',
   property: membership,
   run: ({ tester }) => tester.play(TEST_MULTI, 'concurrent'),
 });
 
 // As in the course's tester, needless moves do not fail the next two sections. The short runs look for them.
-tests.add('minimal-transfers-after-multijoins', {
-  title: 'Minimal transfers after multijoins (TestMulti)',
+tests.add('minimal-transfers-after-multijoins', 'Minimal transfers after multijoins (TestMulti)', {
   sectionOf: 'TestMulti',
   property: membership,
   run: ({ tester }) => tester.play(TEST_MULTI, 'lateJoin'),
@@ -137,8 +128,7 @@ tests.add('minimal-transfers-after-multijoins', {
   reviews: 2,
 });
 
-tests.add('minimal-transfers-after-multileaves', {
-  title: 'Minimal transfers after multileaves (TestMulti)',
+tests.add('minimal-transfers-after-multileaves', 'Minimal transfers after multileaves (TestMulti)', {
   sectionOf: 'TestMulti',
   property: membership,
   run: ({ tester }) => tester.play(TEST_MULTI, 'lateLeave'),
@@ -147,8 +137,7 @@ tests.add('minimal-transfers-after-multileaves', {
 
 const ELECTION_MS = 10_000;
 
-tests.add('same-config-on-servers', {
-  title: 'Check Same config on servers (TestMulti): all replicas return the same one',
+tests.add('same-config-on-servers', 'Check Same config on servers (TestMulti): all replicas return the same one', {
   sectionOf: 'TestMulti',
   property: replicaAgreement,
   minimum: { configs: 7, faults: { crash: 6, restart: 6 } },

@@ -14,8 +14,7 @@ export const tests = new TestList(SHARDKV, 'shardkv', { goName: 'Test<name>', ha
 /** Each has a key of its own. */
 const CLIENTS = KEYS;
 
-tests.add('static-shards', {
-  title: 'static shards: with one group down, only the other group’s keys are served',
+tests.add('static-shards', 'static shards: with one group down, only the other group’s keys are served', {
   goNameIn: { 2024: 'TestStaticShards5A' },
   property: shardsAreSpread,
   minimum: { operations: 3.5 * KEYS, faults: { crash: 3, restart: 3 } },
@@ -58,8 +57,7 @@ async function askAll(cluster: ShardKvCluster, known: KnownKeys): Promise<void> 
   cluster.group(101).restartAll();
 }
 
-tests.add('join-leave', {
-  title: 'join then leave',
+tests.add('join-leave', 'join then leave', {
   goNameIn: { 2024: 'TestJoinLeave5B' },
   property: durableWrites,
   minimum: { operations: 7 * KEYS, faults: { crash: 3 } },
@@ -82,8 +80,7 @@ tests.add('join-leave', {
 
 const SNAPSHOT_KEYS = 30;
 
-tests.add('snapshot', {
-  title: 'snapshots, join, and leave',
+tests.add('snapshot', 'snapshots, join, and leave', {
   goNameIn: { 2024: 'TestSnapshot5B' },
   property: durableWrites,
   maxRaftState: 1000,
@@ -111,8 +108,7 @@ tests.add('snapshot', {
   },
 });
 
-tests.add('miss-change', {
-  title: 'servers miss configuration changes',
+tests.add('miss-change', 'servers miss configuration changes', {
   goNameIn: { 2024: 'TestMissChange5B' },
   property: durableWrites,
   maxRaftState: 1000,
@@ -144,9 +140,8 @@ tests.add('miss-change', {
   },
 });
 
-tests.add('concurrent-1', {
+tests.add('concurrent-1', 'concurrent puts and configuration changes', {
   isLong: true,
-  title: 'concurrent puts and configuration changes',
   goNameIn: { 2024: 'TestConcurrent1_5B' },
   property: durableWrites,
   maxRaftState: 100,
@@ -182,9 +177,8 @@ tests.add('concurrent-1', {
   },
 });
 
-tests.add('concurrent-2', {
+tests.add('concurrent-2', 'more concurrent puts and configuration changes', {
   isLong: true,
-  title: 'more concurrent puts and configuration changes',
   goNameIn: { 2024: 'TestConcurrent2_5B' },
   property: durableWrites,
   minimum: { operations: 3 * CLIENTS, faults: { crash: 6, restart: 6 } },
@@ -221,9 +215,8 @@ tests.add('concurrent-2', {
 
 const DURATION_MS = 12_000;
 
-tests.add('concurrent-3', {
+tests.add('concurrent-3', 'concurrent configuration change and restart', {
   isLong: true,
-  title: 'concurrent configuration change and restart',
   goNameIn: { 2020: 'TestChallenge1Concurrent', 2024: 'TestConcurrent3_5B' },
   points: 2,
   property: durableWrites,
@@ -252,8 +245,7 @@ tests.add('concurrent-3', {
   },
 });
 
-tests.add('unreliable-1', {
-  title: 'unreliable 1: writes survive joins and leaves on a lossy network',
+tests.add('unreliable-1', 'unreliable 1: writes survive joins and leaves on a lossy network', {
   goNameIn: { 2024: 'TestUnreliable1_5B' },
   property: durableWrites,
   maxRaftState: 100,
@@ -274,9 +266,8 @@ tests.add('unreliable-1', {
   },
 });
 
-tests.add('unreliable-2', {
+tests.add('unreliable-2', 'unreliable 2: concurrent appends survive shard moves on a lossy network', {
   isLong: true,
-  title: 'unreliable 2: concurrent appends survive shard moves on a lossy network',
   goNameIn: { 2024: 'TestUnreliable2_5B' },
   property: durableWrites,
   maxRaftState: 100,
@@ -309,9 +300,8 @@ async function changeUnderLoad(cluster: ShardKvCluster, step: Step): Promise<voi
   await load.stop(0);
 }
 
-tests.add('unreliable-3', {
+tests.add('unreliable-3', 'unreliable 3: operations are linearizable as shards move on a lossy network', {
   isLong: true,
-  title: 'unreliable 3: operations are linearizable as shards move on a lossy network',
   goNameIn: { 2024: 'TestUnreliable3_5B' },
   points: 2,
   property: linearizability,
@@ -331,8 +321,7 @@ tests.add('unreliable-3', {
   },
 });
 
-tests.add('challenge-1-delete', {
-  title: 'shard deletion (challenge 1)',
+tests.add('challenge-1-delete', 'shard deletion (challenge 1)', {
   points: 2,
   isChallenge: true,
   property: shardDeletion,
@@ -379,8 +368,7 @@ tests.add('challenge-1-delete', {
   },
 });
 
-tests.add('challenge-2-unaffected', {
-  title: 'unaffected shard access (challenge 2): shards that do not move stay available',
+tests.add('challenge-2-unaffected', 'unaffected shard access (challenge 2): shards that do not move stay available', {
   points: 2,
   isChallenge: true,
   property: unaffectedShards,
@@ -405,8 +393,7 @@ tests.add('challenge-2-unaffected', {
   },
 });
 
-tests.add('challenge-2-partial', {
-  title: 'partial migration shard access (challenge 2): a shard is served once it arrives',
+tests.add('challenge-2-partial', 'partial migration shard access (challenge 2): a shard is served once it arrives', {
   points: 2,
   isChallenge: true,
   property: unaffectedShards,

@@ -10,8 +10,7 @@ import { SHARDKV } from './lab.ts';
 /** Our own tests of requests and messages that cross the handover of a shard. */
 export const tests = new TestList(SHARDKV, 'shardkv', { isExtra: true });
 
-tests.add('config-burst', {
-  title: 'configurations that change faster than groups poll are all processed, in order',
+tests.add('config-burst', 'configurations that change faster than groups poll are all processed, in order', {
   property: shardProgress,
   hint: 'a group skips a configuration, or adopts the next one before all shards of the previous one have arrived; it deletes a shard before the new owner has it',
   maxRaftState: 1000,
@@ -48,9 +47,8 @@ tests.add('config-burst', {
 
 const CHANGES = 14;
 
-tests.add('writes-during-handover', {
+tests.add('writes-during-handover', 'reads and writes are linearizable while their shard is migrating', {
   isLong: true,
-  title: 'reads and writes are linearizable while their shard is migrating',
   property: linearizability,
   maxRaftState: 1000,
   minimum: { operations: 200, faults: { 'link-quality': 6 } },
@@ -86,8 +84,7 @@ const CONFIG_MS = 250;
 /** A shard comes in this time. A group that gives up its calls sooner than they are answered has to wait for quick links. */
 const ARRIVAL_MS = 2_500;
 
-tests.add('old-owner', {
-  title: 'a client with an old configuration gets no stale reads from a shard’s previous owner',
+tests.add('old-owner', 'a client with an old configuration gets no stale reads from a shard’s previous owner', {
   property: freshReads,
   hint: 'the old owner still answers gets after it has applied the configuration that gives the shard away',
   groups: 2,
@@ -123,8 +120,7 @@ tests.add('old-owner', {
 
 const CROSSING_MOVES_ROUNDS = 4;
 
-tests.add('crossing-moves', {
-  title: 'two groups that exchange shards do not deadlock',
+tests.add('crossing-moves', 'two groups that exchange shards do not deadlock', {
   property: shardProgress,
   hint: 'two groups wait for each other, because neither answers while it waits for a shard',
   groups: 2,
@@ -152,8 +148,7 @@ const CROSSING_HANDOVERS_ROUNDS = 4;
 /** A group takes a configuration in this time, and hands over a shard where it can. */
 const HANDOVER_MS = 400;
 
-tests.add('crossing-handovers', {
-  title: 'two groups that exchange shards recover from lost replies',
+tests.add('crossing-handovers', 'two groups that exchange shards recover from lost replies', {
   property: shardProgress,
   hint: 'two groups wait for each other, because neither answers while it waits for a shard; a lost request is not retried; a duplicate is not acknowledged again',
   groups: 2,
@@ -182,8 +177,7 @@ tests.add('crossing-handovers', {
 
 const AWAY_AGAIN_ROUNDS = 2;
 
-tests.add('away-again', {
-  title: 'a shard is not deleted by a late acknowledgment of its earlier migration',
+tests.add('away-again', 'a shard is not deleted by a late acknowledgment of its earlier migration', {
   property: shardProgress,
   hint: 'a late acknowledgment of one migration deletes the data of a later one, because its configuration number is not checked',
   minimum: perRound(AWAY_AGAIN_ROUNDS, { operations: 2, faults: { cut: 4, crash: 3, restart: 3 } }),
@@ -228,8 +222,7 @@ tests.add('away-again', {
 
 const LATE_COPIES_ROUNDS = 5;
 
-tests.add('late-copies', {
-  title: 'late duplicates of shard transfers and client requests do not overwrite newer data',
+tests.add('late-copies', 'late duplicates of shard transfers and client requests do not overwrite newer data', {
   property: durableWrites,
   hint: 'a late duplicate of a migration overwrites a shard that has already been installed and written to',
   maxRaftState: 1000,
@@ -266,8 +259,7 @@ const LATE: readonly LinkQuality['change'][] = [
 ];
 const IN_TIME: LinkQuality['change'] = { duplicateProbability: 0, latencyMs: undefined };
 
-tests.add('outdated-copy', {
-  title: 'a group waiting for a shard rejects that shard’s data from an earlier migration',
+tests.add('outdated-copy', 'a group waiting for a shard rejects that shard’s data from an earlier migration', {
   property: durableWrites,
   hint: 'a group installs a copy of a shard from an earlier configuration, which lacks the writes since',
   groups: 2,
@@ -304,8 +296,7 @@ tests.add('outdated-copy', {
 
 const REFUSED_AT_APPLY_ROUNDS = 2;
 
-tests.add('refused-at-apply', {
-  title: 'an append rejected with ErrWrongGroup takes effect if retried after the shard returns',
+tests.add('refused-at-apply', 'an append rejected with ErrWrongGroup takes effect if retried after the shard returns', {
   property: durableWrites,
   hint: 'an operation that was rejected with ErrWrongGroup is recorded in the duplicate table, so its retry is skipped',
   groups: 2,
@@ -335,8 +326,7 @@ tests.add('refused-at-apply', {
   },
 });
 
-tests.add('retry-at-new-owner', {
-  title: 'a shard’s new owner does not reapply an append whose reply was lost',
+tests.add('retry-at-new-owner', 'a shard’s new owner does not reapply an append whose reply was lost', {
   property: exactlyOnce,
   hint: 'the duplicate table does not migrate with the shard; the clerk takes a new request number when it retries at another group',
   maxRaftState: 100,
@@ -379,8 +369,7 @@ const RESTORE_CLIENTS = 6;
 const FILLERS = 40;
 const FILLER_CHARS = 150;
 
-tests.add('retry-after-restore', {
-  title: 'servers restarted from a snapshot do not reapply an append whose reply was lost',
+tests.add('retry-after-restore', 'servers restarted from a snapshot do not reapply an append whose reply was lost', {
   property: exactlyOnce,
   hint: 'a shard’s duplicate table is missing from the snapshot, or is not restored after a restart',
   maxRaftState: 1000,

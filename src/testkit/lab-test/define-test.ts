@@ -26,6 +26,8 @@ export interface Lab<LabScenario> {
 /** A test without its name, which is what the tests of a family have in common. */
 export type TestDefinition<LabScenario> = Omit<TestFacts, 'name'> & Scenario & LabScenario;
 
+export type Untitled<LabScenario> = Omit<TestFacts, 'name' | 'title'> & Scenario & LabScenario;
+
 type Named<LabScenario> = Pick<TestFacts, 'name'> & TestDefinition<NoInfer<LabScenario>>;
 
 export function defineTest<LabScenario>(lab: Lab<LabScenario>, definition: Named<LabScenario>): LabTest {
@@ -80,7 +82,11 @@ export class TestList<LabScenario> {
   }
 
   /** @param name within the part: `backup`. */
-  add(name: string, own: TestDefinition<LabScenario>): void {
+  add(name: string, title: string, own: Untitled<LabScenario>): void;
+  /** Adds a test that brings its title along, as those of a family do. */
+  add(name: string, own: TestDefinition<LabScenario>): void;
+  add(name: string, ...rest: [string, Untitled<LabScenario>] | [TestDefinition<LabScenario>]): void {
+    const own = rest.length === 1 ? rest[0] : { ...rest[1], title: rest[0] };
     const definition = { ...this.#shared, ...own, name: `${this.#part}/${name}` };
     const goName = definition.goName?.replace('<name>', inCamelCase(name));
     this.all.push(defineTest(this.#lab, { ...definition, ...(goName !== undefined && { goName }) }));

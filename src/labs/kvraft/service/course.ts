@@ -30,8 +30,7 @@ tests.add('unreliable', genericTest({ isUnreliable: true }));
 const CLIENTS = 5;
 const APPENDS = 10;
 
-tests.add('unreliable-one-key', {
-  title: 'concurrent append to same key, unreliable: exactly once on a lossy network',
+tests.add('unreliable-one-key', 'concurrent append to same key, unreliable: exactly once on a lossy network', {
   property: exactlyOnce,
   isUnreliable: true,
   minimum: { operations: CLIENTS * APPENDS + 1 },
@@ -50,8 +49,7 @@ tests.add('unreliable-one-key', {
 
 const SILENCE_MS = 1_000;
 
-tests.add('one-partition', {
-  title: 'progress in majority, no progress in minority, completion after heal',
+tests.add('one-partition', 'progress in majority, no progress in minority, completion after heal', {
   property: noMinorityProgress,
   servers: 5,
   minimum: { operations: 9, faults: { partition: 2 } },

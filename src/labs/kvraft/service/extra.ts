@@ -34,8 +34,7 @@ const ANSWER_MS = 60;
 const INDEX_REUSE_ROUNDS = 3;
 const INDEX_REUSE_OTHERS = 5;
 
-tests.add('index-reuse', {
-  title: 'a pending request does not succeed when a different entry commits at its log index',
+tests.add('index-reuse', 'a pending request does not succeed when a different entry commits at its log index', {
   property: durableWrites,
   minimum: {
     operations: INDEX_REUSE_ROUNDS * (INDEX_REUSE_OTHERS + 3),
@@ -67,8 +66,7 @@ tests.add('index-reuse', {
 
 const DEPOSED_LEADER_ROUNDS = 2;
 
-tests.add('deposed-leader', {
-  title: 'a request to a deposed leader completes, even if no other client writes',
+tests.add('deposed-leader', 'a request to a deposed leader completes, even if no other client writes', {
   property: progress,
   minimum: {
     operations: 2 * DEPOSED_LEADER_ROUNDS + 1,
@@ -103,8 +101,7 @@ tests.add('deposed-leader', {
 
 const STALE_READ_ROUNDS = 4;
 
-tests.add('stale-read', {
-  title: 'a leader that is partitioned right after a read does not serve stale reads',
+tests.add('stale-read', 'a leader that is partitioned right after a read does not serve stale reads', {
   property: freshReads,
   minimum: perRound(STALE_READ_ROUNDS, { operations: 4, faults: { partition: 2 } }),
   async run({ cluster }) {
@@ -134,8 +131,7 @@ const LATE_CONFIRMATION_ROUNDS = 2;
 /** Requests reach every server in this time. */
 const ARRIVAL_MS = 20;
 
-tests.add('late-confirmation', {
-  title: 'a deposed leader does not serve stale reads after delayed AppendEntries replies',
+tests.add('late-confirmation', 'a deposed leader does not serve stale reads after delayed AppendEntries replies', {
   property: freshReads,
   hint: 'a get is answered without going through the log; a lease counts from when an acknowledgment arrived, not from when the entry was sent',
   minimum: perRound(LATE_CONFIRMATION_ROUNDS, { operations: 4, faults: { partition: 2, 'link-quality': 2 } }),
@@ -177,8 +173,7 @@ tests.add('late-confirmation', {
 const CRASH_AFTER_REPLY_ROUNDS = 4;
 const CRASH_WITHIN_MS = 10_000;
 
-tests.add('crash-after-reply', {
-  title: 'a write survives a leader crash right after the reply',
+tests.add('crash-after-reply', 'a write survives a leader crash right after the reply', {
   property: durableWrites,
   minimum: { operations: 2 * CRASH_AFTER_REPLY_ROUNDS + 1, faults: { 'crash-point': CRASH_AFTER_REPLY_ROUNDS } },
   async run({ cluster }) {
@@ -236,8 +231,7 @@ tests.add('retry-at-new-leader', {
 const LATE_RETRY_OTHERS = 12;
 const PAUSE_MS = 1_500;
 
-tests.add('late-retry', {
-  title: 'a retry is still detected as a duplicate after many other clients have written',
+tests.add('late-retry', 'a retry is still detected as a duplicate after many other clients have written', {
   property: exactlyOnce,
   hint: 'a client’s entry in the duplicate table expires or is evicted while that client still retries',
   minimum: { operations: LATE_RETRY_OTHERS + 4, faults: { cut: 2, mute: 1 } },
@@ -254,8 +248,7 @@ tests.add('late-retry', {
 const DUPLICATED_CLIENTS = 3;
 const DUPLICATED_APPENDS = 20;
 
-tests.add('duplicated-requests', {
-  title: 'duplicated client requests take effect once',
+tests.add('duplicated-requests', 'duplicated client requests take effect once', {
   property: exactlyOnce,
   minimum: { operations: DUPLICATED_CLIENTS * DUPLICATED_APPENDS + 1, faults: { 'link-quality': DUPLICATED_CLIENTS } },
   async run({ cluster }) {
@@ -278,8 +271,7 @@ function appendAll(cluster: KvCluster, appends: string[][], change: LinkQuality[
 
 const LATE_COPIES_ROUNDS = 10;
 
-tests.add('late-copies', {
-  title: 'delayed duplicates of puts and appends do not undo later writes',
+tests.add('late-copies', 'delayed duplicates of puts and appends do not undo later writes', {
   property: exactlyOnce,
   minimum: { operations: 6 * LATE_COPIES_ROUNDS, faults: { 'link-quality': 2 } },
   async run({ cluster }) {
@@ -310,8 +302,7 @@ tests.add('late-copies', {
 const HELD_BACK_CLIENTS = 4;
 const HELD_BACK_APPENDS = 6;
 
-tests.add('held-back-requests', {
-  title: 'a client request that arrives after its retry and later requests takes effect once',
+tests.add('held-back-requests', 'a client request that arrives after its retry and later requests takes effect once', {
   property: exactlyOnce,
   minimum: {
     operations: HELD_BACK_CLIENTS * HELD_BACK_APPENDS + 1,
@@ -334,8 +325,7 @@ tests.add('held-back-requests', {
   },
 });
 
-tests.add('odd-texts', {
-  title: 'any string works as a key or value: empty, __proto__, multi-line',
+tests.add('odd-texts', 'any string works as a key or value: empty, __proto__, multi-line', {
   property: wholeValues,
   faults: ['all servers restarted'],
   minimum: { operations: 4 * ODD_TEXTS.length, faults: { restart: 3 } },
@@ -353,8 +343,7 @@ const SAME_TEXTS_ROUNDS = 3;
 const REPEATED = 'a duplicate is recognized by what it writes, not by client id and request number';
 const EMPTY = 'an empty string is taken for a missing value';
 
-tests.add('same-texts', {
-  title: 'two writes of the same string, even an empty one, are not mistaken for duplicates',
+tests.add('same-texts', 'two writes of the same string, even an empty one, are not mistaken for duplicates', {
   property: wholeValues,
   minimum: { operations: SAME_TEXTS_ROUNDS * 10 },
   async run({ cluster }) {

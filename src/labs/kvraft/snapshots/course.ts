@@ -22,8 +22,7 @@ const PUTS = 50;
 /** The log of all puts would be longer than a trimmed log may be. */
 const VALUE_CHARS = 150;
 
-tests.add('snapshot-rpc', {
-  title: 'InstallSnapshot RPC: a lagging server catches up from a snapshot',
+tests.add('snapshot-rpc', 'InstallSnapshot RPC: a lagging server catches up from a snapshot', {
   property: catchUpBySnapshot,
   minimum: { operations: PUTS + 12, faults: { partition: 3 } },
   run: ({ cluster }) => lagAndCatchUp(cluster, { isLong: false }),
@@ -78,8 +77,7 @@ async function lagAndCatchUp(cluster: KvCluster, { isLong }: { isLong: boolean }
 
 const ROUNDS = 200;
 
-tests.add('snapshot-size', {
-  title: 'snapshot size is reasonable',
+tests.add('snapshot-size', 'snapshot size is reasonable', {
   property: smallSnapshots,
   minimum: { operations: 4 * ROUNDS },
   async run({ cluster }) {

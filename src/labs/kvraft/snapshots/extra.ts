@@ -20,8 +20,7 @@ export const tests = new TestList(KVRAFT, 'kvraft/snapshots', { isExtra: true, m
 
 const KEYS = 5;
 
-tests.add('restart-after-trim', {
-  title: 'data trimmed from every log survives a restart',
+tests.add('restart-after-trim', 'data trimmed from every log survives a restart', {
   property: durableWrites,
   minimum: { operations: 3 * KEYS, faults: { restart: 6 } },
   async run({ cluster }) {
@@ -38,8 +37,7 @@ tests.add('restart-after-trim', {
   },
 });
 
-tests.add('retry-after-restore', {
-  title: 'servers restarted from snapshots still detect a duplicate request',
+tests.add('retry-after-restore', 'servers restarted from snapshots still detect a duplicate request', {
   property: exactlyOnce,
   minimum: { operations: 49, faults: { cut: 2, restart: 3 } },
   async run({ cluster }) {
@@ -53,8 +51,7 @@ tests.add('retry-after-restore', {
   },
 });
 
-tests.add('retry-after-install', {
-  title: 'a new leader detects a duplicate request known only from an installed snapshot',
+tests.add('retry-after-install', 'a new leader detects a duplicate request known only from an installed snapshot', {
   property: exactlyOnce,
   minimum: { operations: 49, faults: { cut: 2, partition: 2, mute: 3 } },
   async run({ cluster }) {
@@ -107,8 +104,7 @@ tests.add('restarts-under-load', {
   ...genericTest({ isUnreliable: true, restartsUnderLoad: true, keepsClerks: true, maxRaftState: 1000 }),
 });
 
-tests.add('odd-texts-in-snapshots', {
-  title: 'any string survives a snapshot, as a key and as a value',
+tests.add('odd-texts-in-snapshots', 'any string survives a snapshot, as a key and as a value', {
   property: wholeValues,
   faults: ['all servers restarted from their snapshots'],
   minimum: { operations: 3 * ODD_TEXTS.length, faults: { restart: 3 } },

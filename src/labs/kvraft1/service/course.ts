@@ -20,8 +20,7 @@ tests.add('unreliable', genericTest({ isUnreliable: true }));
 
 const SILENCE_MS = 1_000;
 
-tests.add('one-partition', {
-  title: 'progress in majority, no progress in minority, completion after heal',
+tests.add('one-partition', 'progress in majority, no progress in minority, completion after heal', {
   property: noMinorityProgress,
   servers: 5,
   isUnreliable: true,

@@ -23,8 +23,7 @@ const STALE_READ_ROUNDS = 4;
 /** A server that would answer from memory needs a few milliseconds. */
 const ANSWER_MS = 60;
 
-tests.add('stale-read', {
-  title: 'a leader that is partitioned right after a read does not serve stale reads',
+tests.add('stale-read', 'a leader that is partitioned right after a read does not serve stale reads', {
   property: freshReads,
   minimum: perRound(STALE_READ_ROUNDS, { operations: 4, faults: { partition: 2 } }),
   async run({ cluster }) {
@@ -50,8 +49,7 @@ const NEW_LEADER_ROUNDS = 3;
 /** The entry reaches the followers in this time, and they do not miss their leader yet. */
 const REPLICATION_MS = 150;
 
-tests.add('retry-at-new-leader', {
-  title: 'a put replicated just before its leader crashes returns ErrMaybe on retry',
+tests.add('retry-at-new-leader', 'a put replicated just before its leader crashes returns ErrMaybe on retry', {
   property: maybeAfterRetry,
   minimum: perRound(NEW_LEADER_ROUNDS, { operations: 3, faults: { cut: 2, crash: 1 } }),
   async run({ cluster }) {
@@ -80,8 +78,7 @@ tests.add('retry-at-new-leader', {
 const CRASH_AFTER_REPLY_ROUNDS = 4;
 const CRASH_WITHIN_MS = 10_000;
 
-tests.add('crash-after-reply', {
-  title: 'a write survives a leader crash right after the reply',
+tests.add('crash-after-reply', 'a write survives a leader crash right after the reply', {
   property: durableWrites,
   minimum: perRound(CRASH_AFTER_REPLY_ROUNDS, { operations: 3, faults: { 'crash-point': 1 } }),
   async run({ cluster }) {
@@ -104,8 +101,7 @@ tests.add('crash-after-reply', {
 
 const DOWN_MS = 8_000;
 
-tests.add('nobody-answers', {
-  title: 'a put waits while all servers are down, and completes when they are back',
+tests.add('nobody-answers', 'a put waits while all servers are down, and completes when they are back', {
   property: knownOutcome,
   minimum: { operations: 4, faults: { crash: 3, restart: 3 } },
   async run({ cluster }) {

@@ -24,8 +24,7 @@ const PUTS = 50;
 /** The log of all puts would be longer than a trimmed log may be. */
 const VALUE_CHARS = 150;
 
-tests.add('snapshot-rpc', {
-  title: 'InstallSnapshot RPC: a lagging server catches up from a snapshot',
+tests.add('snapshot-rpc', 'InstallSnapshot RPC: a lagging server catches up from a snapshot', {
   property: catchUpBySnapshot,
   minimum: { operations: PUTS, faults: { partition: 3 } },
   async run({ cluster }) {
@@ -101,8 +100,7 @@ async function catchUpOnLongValues(cluster: Kvraft1Cluster): Promise<void> {
 
 const SNAPSHOT_SIZE_PUTS = 400;
 
-tests.add('snapshot-size', {
-  title: 'snapshot size is reasonable',
+tests.add('snapshot-size', 'snapshot size is reasonable', {
   property: smallSnapshots,
   minimum: { operations: 2 * SNAPSHOT_SIZE_PUTS },
   async run({ cluster }) {

@@ -4,8 +4,8 @@ import {
   background,
   lastCall,
   scenario,
-  type TestDefinition,
   TestList,
+  type Untitled,
   type VersionedClerk,
   within,
 } from '../../../testkit/verbs.ts';
@@ -18,8 +18,7 @@ export const tests = new TestList(LOCK_COURSE, 'kvsrv', { goName: 'Test<name>' }
 
 const WORK_MS = 2_000;
 
-tests.add('reliable-basic', {
-  title: 'lock: a single Acquire and Release',
+tests.add('reliable-basic', 'lock: a single Acquire and Release', {
   property: mutualExclusion,
   minimum: { uses: 2 },
   async run({ cluster }) {
@@ -42,8 +41,7 @@ const STEPS = [
   ['release', 'outer'],
 ] as const;
 
-tests.add('reliable-nested', {
-  title: 'lock: one client, two locks',
+tests.add('reliable-nested', 'lock: one client, two locks', {
   property: locksAreFree,
   hint: 'locks with different names use the same key',
   minimum: { uses: STEPS.length },
@@ -59,12 +57,11 @@ const HOLDER = 'l0';
 /** Clients may wait for each other for as long as one of them gets on in every such span. */
 const PROGRESS_MS = 10_000;
 
-tests.add('one-client-reliable', lockClientsTest(1, 'lock: 1 client'));
+tests.add('one-client-reliable', 'lock: 1 client', lockClientsTest(1));
 
 /** Clients take one lock in turn, and see by a key whether they are alone (Go: `runClients`). */
-function lockClientsTest(clients: number, title: string): TestDefinition<LockScenario> {
+function lockClientsTest(clients: number): Untitled<LockScenario> {
   return {
-    title,
     property: mutualExclusion,
     minimum: { uses: 2 },
     async run({ cluster }) {
@@ -117,13 +114,13 @@ async function holdAlone(cluster: LockCluster, client: LockClient, clerk: Versio
   await put('', version + 1);
 }
 
-tests.add('many-clients-reliable', lockClientsTest(10, 'lock: 10 clients'));
+tests.add('many-clients-reliable', 'lock: 10 clients', lockClientsTest(10));
 
-tests.add('one-client-unreliable', { ...lockClientsTest(1, 'lock: 1 client, unreliable net'), isUnreliable: true });
+tests.add('one-client-unreliable', 'lock: 1 client, unreliable net', { ...lockClientsTest(1), isUnreliable: true });
 
-tests.add('many-clients-unreliable', {
+tests.add('many-clients-unreliable', 'lock: 10 clients, unreliable net', {
   holdRuns: 1,
-  ...lockClientsTest(10, 'lock: 10 clients, unreliable net'),
+  ...lockClientsTest(10),
   isUnreliable: true,
   withHolds: scenario(LOCK, {
     isUnreliable: true,

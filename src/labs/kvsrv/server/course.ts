@@ -31,8 +31,7 @@ export const tests = new TestList(KVSRV_COURSE, 'kvsrv', { goName: 'Test<name>' 
 
 const CLIENTS = 10;
 
-tests.add('reliable-put', {
-  title: 'one client and reliable Put',
+tests.add('reliable-put', 'one client and reliable Put', {
   property: rightErrors,
   minimum: { operations: 5 },
   async run({ cluster }) {
@@ -47,9 +46,8 @@ tests.add('reliable-put', {
 
 const WORK_MS = 400;
 
-tests.add('put-concurrent-reliable', {
+tests.add('put-concurrent-reliable', 'many clients racing to put values to the same key', {
   isLong: true,
-  title: 'many clients racing to put values to the same key',
   holdRuns: 1,
   property: oneWriterPerVersion,
   minimum: { operations: 2 * CLIENTS },
@@ -96,9 +94,8 @@ function expectNoMaybe(cluster: KvsrvCluster): void {
 /** The test of 2025 allows 200 bytes for each client, and that of 2026 allows 10. An entry stands for 100 bytes. */
 const ENTRIES_PER_CLERK_IN_2025 = 2;
 
-tests.add('mem-put-many-clients-reliable', {
+tests.add('mem-put-many-clients-reliable', 'memory use many put clients: the server keeps no state per client', {
   isLong: true,
-  title: 'memory use many put clients: the server keeps no state per client',
   property: memoryless,
   minimum: { operations: 0 },
   isHistoryPartial: true,
@@ -113,8 +110,7 @@ tests.add('mem-put-many-clients-reliable', {
 
 const PUTS = 100;
 
-tests.add('unreliable-net', {
-  title: 'one client, unreliable net',
+tests.add('unreliable-net', 'one client, unreliable net', {
   property: maybeAfterRetry,
   isUnreliable: true,
   minimum: { operations: 2 * PUTS },

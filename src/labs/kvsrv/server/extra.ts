@@ -25,8 +25,7 @@ const ROUNDS = 5;
 /** The request is carried out in this time, and the clerk has not given up yet. */
 const ARRIVAL_MS = 20;
 
-tests.add('lost-replies', {
-  title: 'a put whose reply is lost returns ErrMaybe, and is executed once',
+tests.add('lost-replies', 'a put whose reply is lost returns ErrMaybe, and is executed once', {
   property: maybeAfterRetry,
   faults: ['the server’s replies lost, while requests still arrive'],
   minimum: perRound(ROUNDS, { operations: 3, faults: { cut: 2 } }),
@@ -51,8 +50,7 @@ const LATE_COPIES_CLIENTS = 4;
 const PUTS = 25;
 const LATE_MS = [0, 1_500] as const;
 
-tests.add('late-copies', {
-  title: 'duplicated and delayed requests do not undo later writes',
+tests.add('late-copies', 'duplicated and delayed requests do not undo later writes', {
   property: oneWriterPerVersion,
   minimum: { operations: LATE_COPIES_CLIENTS * PUTS, faults: { 'link-quality': LATE_COPIES_CLIENTS } },
   async run({ cluster }) {
@@ -75,8 +73,7 @@ tests.add('late-copies', {
   },
 });
 
-tests.add('odd-texts', {
-  title: 'any string works as a key or value: empty, __proto__, multi-line',
+tests.add('odd-texts', 'any string works as a key or value: empty, __proto__, multi-line', {
   property: wholeValues,
   hint: 'an empty value is taken for a missing key; in TypeScript, a plain object stands in for a Map, and has inherited keys such as __proto__',
   minimum: { operations: 3 * ODD_TEXTS.length },

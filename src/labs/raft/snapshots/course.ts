@@ -1,5 +1,5 @@
 import { leaderCompleteness, logCompaction, snapshotTransfer } from '../../../contract/raft.ts';
-import { type TestDefinition, TestList } from '../../../testkit/verbs.ts';
+import { TestList, type Untitled } from '../../../testkit/verbs.ts';
 import { RAFT, type RaftScenario } from '../lab.ts';
 import { SNAPSHOT_INTERVAL } from '../snapshot-service.ts';
 import { expectSmallStates, type Interruption, ROUNDS, ROUNDS_LIMITS, snapshotRounds } from './snapshot-rounds.ts';
@@ -12,18 +12,16 @@ export const tests = new TestList(RAFT, 'raft/snapshots', {
   omittedChecks: [],
 });
 
-tests.add('snapshot-basic', {
-  title: 'snapshots basic: servers trim their logs when the service takes snapshots',
+tests.add('snapshot-basic', 'snapshots basic: servers trim their logs when the service takes snapshots', {
   property: logCompaction,
   minimum: { commits: ROUNDS * 6 },
   run: ({ cluster }) => snapshotRounds(cluster),
 });
 
 /** A test in which one server after the other needs a snapshot of the leader. */
-function installTest(interruption: Interruption, title: string): TestDefinition<RaftScenario> {
+function installTest(interruption: Interruption): Untitled<RaftScenario> {
   const interruptions = interruption === 'crash' ? { crashes: ROUNDS } : { faults: { isolate: ROUNDS } };
   return {
-    title,
     property: snapshotTransfer,
     limits: ROUNDS_LIMITS,
     minimum: { commits: ROUNDS * 8, snapshotsInstalled: 10, ...interruptions },
@@ -31,25 +29,24 @@ function installTest(interruption: Interruption, title: string): TestDefinition<
   };
 }
 
-tests.add('snapshot-install', installTest('disconnect', 'install snapshots (disconnect)'));
+tests.add('snapshot-install', 'install snapshots (disconnect)', installTest('disconnect'));
 
-tests.add('snapshot-install-unreliable', {
-  ...installTest('disconnect', 'install snapshots (disconnect+unreliable)'),
+tests.add('snapshot-install-unreliable', 'install snapshots (disconnect+unreliable)', {
+  ...installTest('disconnect'),
   isUnreliable: true,
 });
 
-tests.add('snapshot-install-crash', installTest('crash', 'install snapshots (crash)'));
+tests.add('snapshot-install-crash', 'install snapshots (crash)', installTest('crash'));
 
-tests.add('snapshot-install-unreliable-crash', {
-  ...installTest('crash', 'install snapshots (unreliable+crash)'),
+tests.add('snapshot-install-unreliable-crash', 'install snapshots (unreliable+crash)', {
+  ...installTest('crash'),
   goName: 'TestSnapshotInstallUnCrash<part>',
   isUnreliable: true,
 });
 
 const SNAPSHOT_ALL_CRASH_ROUNDS = 5;
 
-tests.add('snapshot-all-crash', {
-  title: 'crash and restart all servers',
+tests.add('snapshot-all-crash', 'crash and restart all servers', {
   property: leaderCompleteness,
   minimum: {
     commits: SNAPSHOT_ALL_CRASH_ROUNDS * (SNAPSHOT_INTERVAL / 2 + 2) + 1,
@@ -74,8 +71,7 @@ tests.add('snapshot-all-crash', {
   },
 });
 
-tests.add('snapshot-init', {
-  title: 'snapshot initialization after crash: the snapshot survives two restarts',
+tests.add('snapshot-init', 'snapshot initialization after crash: the snapshot survives two restarts', {
   property: leaderCompleteness,
   isUnreliable: true,
   minimum: { commits: SNAPSHOT_INTERVAL + 4, crashes: 6 },

@@ -11,8 +11,7 @@ export const tests = new TestList(RSM_COURSE, 'kvraft1/snapshots', { goName: 'Te
 const SUMS = 100;
 const MAX_RAFT_STATE = 1_000;
 
-tests.add('snapshot', {
-  title: 'Test creating and restoring snapshot',
+tests.add('snapshot', 'Test creating and restoring snapshot', {
   holdRuns: 1,
   property: logIsTrimmed,
   faults: ['all servers restarted from their snapshots'],

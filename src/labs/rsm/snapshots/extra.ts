@@ -9,8 +9,7 @@ export const tests = new TestList(RSM, 'kvraft1/snapshots', { isExtra: true });
 const SUBMISSIONS = 5;
 const SUMS = 60;
 
-tests.add('overtaken-by-snapshot', {
-  title: 'requests at a deposed leader return when a snapshot replaces their entries',
+tests.add('overtaken-by-snapshot', 'requests at a deposed leader return when a snapshot replaces their entries', {
   property: submissionsReturn,
   hint: 'a request waits for an index that an installed snapshot covers, so its entry is never delivered; the snapshot is not restored',
   maxRaftState: 1_000,

@@ -2,7 +2,15 @@ import { durableWrites, linearizability } from '../../../contract/services.ts';
 import { shardDeletion, shardsAreSpread, unaffectedShards } from '../../../contract/sharding.ts';
 import { configChanges } from '../../../contract/shardkv1.ts';
 import { key2shard, type ShardConfig } from '../../../sdk/shardkv1.ts';
-import { endsWithin, outlineOf, scenario, type TestDefinition, TestList, within } from '../../../testkit/verbs.ts';
+import {
+  endsWithin,
+  outlineOf,
+  scenario,
+  type TestDefinition,
+  TestList,
+  type Untitled,
+  within,
+} from '../../../testkit/verbs.ts';
 import { joinAndLeave, KEY, raceOnOneKey, workOnAllShards } from '../clients.ts';
 import { KEYS, type KnownValues, type Shardkv1Cluster } from '../cluster.ts';
 import { FIRST_GID, firstConfig, nextConfig } from '../configs.ts';
@@ -14,8 +22,7 @@ import { isMember, ShardTester } from '../shard-tester.ts';
 /** The course's tests of shard groups, in its order. */
 export const tests = new TestList(SHARDKV1_COURSE, 'shardkv1/groups', { goName: 'Test<name><part>' });
 
-tests.add('init-query', {
-  title: 'Init and Query: a new controller reads the stored initial configuration',
+tests.add('init-query', 'Init and Query: a new controller reads the stored initial configuration', {
   property: configChanges,
   groups: 0,
   run: ({ cluster, controller }) => expectFirstConfig(cluster, controller),
@@ -33,8 +40,7 @@ async function expectFirstConfig(cluster: Shardkv1Cluster, controller: Controlle
   cluster.fail(configChanges, wrongConfig(config, outlineOf(firstConfig([]))));
 }
 
-tests.add('static-one-shard-group', {
-  title: 'one shard group',
+tests.add('static-one-shard-group', 'one shard group', {
   property: durableWrites,
   groups: 1,
   minimum: { operations: 3 * KEYS, faults: { crash: 1 } },
@@ -47,8 +53,7 @@ tests.add('static-one-shard-group', {
   },
 });
 
-tests.add('join-basic', {
-  title: 'a group joins',
+tests.add('join-basic', 'a group joins', {
   property: shardsAreSpread,
   groups: 2,
   minimum: { operations: 3 * KEYS, faults: { crash: 6, restart: 6 } },
@@ -72,8 +77,7 @@ const VALUE_BYTES = 1_000;
  */
 const READS = 10;
 
-tests.add('delete-basic', {
-  title: 'delete: a group deletes the shards that have moved to another group',
+tests.add('delete-basic', 'delete: a group deletes the shards that have moved to another group', {
   property: shardDeletion,
   groups: 2,
   maxRaftState: 10_000,
@@ -89,8 +93,7 @@ tests.add('delete-basic', {
   },
 });
 
-tests.add('join-leave-basic', {
-  title: 'basic groups join/leave',
+tests.add('join-leave-basic', 'basic groups join/leave', {
   property: durableWrites,
   groups: 2,
   minimum: { operations: 4 * KEYS, faults: { crash: 9 } },
@@ -133,14 +136,12 @@ const MANY_JOIN_LEAVE: TestDefinition<Shardkv1Scenario> = {
 
 tests.add('many-join-leave-reliable', MANY_JOIN_LEAVE);
 
-tests.add('many-join-leave-unreliable', {
+tests.add('many-join-leave-unreliable', 'many groups join/leave, unreliable net', {
   ...MANY_JOIN_LEAVE,
-  title: 'many groups join/leave, unreliable net',
   isUnreliable: true,
 });
 
-tests.add('shutdown', {
-  title: 'shutdown: data survives a crash and restart of all groups',
+tests.add('shutdown', 'shutdown: data survives a crash and restart of all groups', {
   holdRuns: 1,
   property: durableWrites,
   groups: 3,
@@ -169,8 +170,7 @@ tests.add('shutdown', {
   }),
 });
 
-tests.add('progress-shutdown', {
-  title: 'running groups make progress while others are down',
+tests.add('progress-shutdown', 'running groups make progress while others are down', {
   property: unaffectedShards,
   groups: 5,
   minimum: { operations: KEYS, faults: { crash: 6 } },
@@ -196,9 +196,8 @@ const PROGRESS_GROUPS = 4;
 /** A join and a leave take at least 0.4 s, and go on while the gets do. */
 const ROUNDS_MAX = (2 * PROGRESS_GETS_MS) / 400 + 1;
 
-tests.add('progress-join', {
+tests.add('progress-join', 'progress during a configuration change', {
   isLong: true,
-  title: 'progress during a configuration change',
   property: unaffectedShards,
   groups: 1 + PROGRESS_GROUPS + ROUNDS_MAX,
   minimum: { operations: KEYS + GETS_MIN },
@@ -262,9 +261,9 @@ async function expectEnoughGets(tester: ShardTester, values: KnownValues): Promi
 
 const WORK_MS = 20_000;
 
-tests.add('one-concurrent-clerk-reliable', {
+tests.add('one-concurrent-clerk-reliable', 'one concurrent clerk: it sends requests while groups join and leave', {
   holdRuns: 1,
-  ...concurrentClerksTest(1, 'one concurrent clerk: it sends requests while groups join and leave'),
+  ...concurrentClerksTest(1),
   withHolds: scenario(SHARDKV1, {
     groups: 9,
     minimum: { operations: 10 },
@@ -273,9 +272,8 @@ tests.add('one-concurrent-clerk-reliable', {
 });
 
 /** Clients write one key while eight groups join and leave (Go: `concurrentClerk`). */
-function concurrentClerksTest(clients: number, title: string): TestDefinition<Shardkv1Scenario> {
+function concurrentClerksTest(clients: number): Untitled<Shardkv1Scenario> {
   return {
-    title,
     property: linearizability,
     isLong: true,
     groups: 1 + JOINING,
@@ -300,14 +298,15 @@ function concurrentClerksTest(clients: number, title: string): TestDefinition<Sh
 }
 
 tests.add('one-concurrent-clerk-unreliable', {
-  ...concurrentClerksTest(1, 'one concurrent clerk, unreliable net: requests while groups join and leave'),
+  title: 'one concurrent clerk, unreliable net: requests while groups join and leave',
+  ...concurrentClerksTest(1),
   isUnreliable: true,
 });
 
-tests.add('many-concurrent-clerk-reliable', concurrentClerksTest(10, 'many concurrent clerks'));
+tests.add('many-concurrent-clerk-reliable', 'many concurrent clerks', concurrentClerksTest(10));
 
-tests.add('many-concurrent-clerk-unreliable', {
-  ...concurrentClerksTest(10, 'many concurrent clerks, unreliable net'),
+tests.add('many-concurrent-clerk-unreliable', 'many concurrent clerks, unreliable net', {
+  ...concurrentClerksTest(10),
   isUnreliable: true,
   points: 2,
 });

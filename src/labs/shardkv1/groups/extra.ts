@@ -5,9 +5,8 @@ import { GROUP_RUNS } from '../short-runs/series.ts';
 /** Our own tests of shard groups. */
 export const tests = new TestList(SHARDKV1, 'shardkv1/groups', { isExtra: true });
 
-tests.add('late-steps', {
+tests.add('late-steps', 'lost, late and duplicated steps of a shard’s move do no harm', {
   ...SWARM_FACTS,
-  title: 'lost, late and duplicated steps of a shard’s move do no harm',
   groups: 1,
   minimum: { operations: 10 },
   run: ({ cluster }) => firstOperations(cluster, VERSIONS),

@@ -17,8 +17,7 @@ export const tests = new TestList(SHARDKV1_COURSE, 'shardkv1/recovery', {
 /** A change whose groups all answer takes far less. */
 const HANGING_MS = 3_000;
 
-tests.add('join-leave', {
-  title: 'join/leave while a group is down',
+tests.add('join-leave', 'join/leave while a group is down', {
   holdRuns: 1,
   property: changeWaitsForGroups,
   groups: 2,
@@ -85,8 +84,7 @@ async function changeWhileDown<T>(cluster: Shardkv1Cluster, gid: number, change:
 
 const TURNS = 5;
 
-tests.add('recover-ctrler', {
-  title: 'recover controller: a new one completes an interrupted configuration change',
+tests.add('recover-ctrler', 'recover controller: a new one completes an interrupted configuration change', {
   points: 2,
   property: changesEnd,
   faults: ['controller partitioned permanently in the middle of a configuration change'],
