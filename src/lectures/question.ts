@@ -29,14 +29,14 @@ interface Setting {
 }
 
 /** A question of a lecture that runs: a schedule on a system, and the answer that it must give. */
-export type Question = Script & Setting & DecidingRule;
+export type Question = { id: string } & Script & Setting & DecidingRule;
+
+type Entry = Script & Partial<Setting> & DecidingRule;
 
 /** The rule is switched off by a planted bug of the system, or by a change that only this question knows. */
 type DecidingRule = { plantedBug: string } | RuleOff;
 
 interface Script {
-  /** Unique within the lecture's subject. */
-  id: string;
   /** The lecture's question in plain words. */
   question: string;
   /** Lines that belong on the blackboard with the question, in a fixed-width font: logs, or a history. */
@@ -59,9 +59,9 @@ interface Script {
   decidedBy?: readonly [withRule: StepPattern, withoutRule: StepPattern];
 }
 
-/** Questions about one system on one topology, unless they name others. */
-export function askedAbout(usual: Setting, all: (Script & Partial<Setting> & DecidingRule)[]): Question[] {
-  return all.map((question) => ({ ...usual, ...question }));
+/** Questions about one system on one topology, unless they name others. Each key is an id, unique within the subject. */
+export function askedAbout(system: LectureSystem, topology: Topology, byId: Record<string, Entry>): Question[] {
+  return Object.entries(byId).map(([id, question]) => ({ id, system, topology, ...question }));
 }
 
 /** A lecture with its questions that run, in the order in which they are asked. */

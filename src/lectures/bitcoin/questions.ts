@@ -28,9 +28,8 @@ async function paceOf(stage: Stage, found: number): Promise<string> {
   return `${found} blocks; the difficulty is now ${difficulty.toFixed(2)}`;
 }
 
-export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeRegions }, [
-  {
-    id: 'theft',
+export const BITCOIN_QUESTIONS = askedAbout(people, threeRegions, {
+  theft: {
     question: 'Q knows Y’s public key, and signs a payment of Y’s coin to Q. Does Q get the coin?',
     async play(stage) {
       const { q: thief } = nameParties(stage);
@@ -50,8 +49,7 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
     decidedBy: ['Q sends', 'Q sends'],
   },
 
-  {
-    id: 'double-spend',
+  'double-spend': {
     question:
       'Y pays the same bitcoin to Z and to Q, and sends one payment to some peers and the other to the rest. Z and Q wait for six confirmations. Who accepts the payment?',
     async play(stage) {
@@ -68,8 +66,7 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
     decidedBy: ['Q checks', 'Q checks'],
   },
 
-  {
-    id: 'fork',
+  fork: {
     question:
       'Two groups of Bitcoin peers cannot reach each other for some hours, and each mines its own chain. Which chain counts afterwards?',
     async play(stage) {
@@ -96,8 +93,7 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
     decidedBy: ['the minority has', 'the minority stays'],
   },
 
-  {
-    id: 'abandoned',
+  abandoned: {
     question:
       'Y pays Z, but the payment is only in a fork that loses: it appears, and disappears. Y does not spend the coin again. Is Z ever paid?',
     async play(stage) {
@@ -122,8 +118,7 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
     decidedBy: ['Z checks', 'Z checks'],
   },
 
-  {
-    id: 'how-long-to-wait',
+  'how-long-to-wait': {
     question:
       'Z’s Bitcoin peer has a fifth of the CPU power, and is cut off for three hours. Y pays Z there, and pays Q the same coin at the other peers. Z ships after six confirmations. Is Z cheated?',
     async play(stage) {
@@ -152,8 +147,7 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
     decidedBy: ['Z has not shipped', 'Z has shipped'],
   },
 
-  {
-    id: 'confirmations',
+  confirmations: {
     question:
       'Z accepts bitcoins, and wants to lose at most one payment in a thousand to double spending. For how many blocks must Z wait, if an attacker has 10, 20, 30 or 40 % of the CPU power?',
     topology: rack,
@@ -172,8 +166,7 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
     anomaly: '5 at 10 %, 11 at 20 %, 24 at 30 %, 89 at 40 %',
   },
 
-  {
-    id: 'old-block',
+  'old-block': {
     question:
       'Y removes the payment Y→Z from an old block, and shows the block to a new Bitcoin peer. Does the newcomer notice?',
     async play(stage) {
@@ -204,8 +197,7 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
     decidedBy: ['the block without', 'the block without'],
   },
 
-  {
-    id: 'no-work',
+  'no-work': {
     question:
       'Finding a nonce takes ten minutes of everybody’s work. Somebody just makes one up. Do peers accept the block?',
     async play(stage) {
@@ -231,8 +223,7 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
     decidedBy: ['made-up nonce', 'made-up nonce'],
   },
 
-  {
-    id: 'majority',
+  majority: {
     question:
       'Y pays Z, who ships after six confirmations. Meanwhile an accomplice of Y, with a tenth of all CPU power, mines a secret fork without that payment. Does the fork win?',
     system: peopleWith({ attackerShare: 0.1 }),
@@ -255,8 +246,7 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
     decidedBy: ['Z checks', 'Z checks'],
   },
 
-  {
-    id: 'greedy-miner',
+  'greedy-miner': {
     question: 'A miner has found a nonce, and gives itself twice the reward. Does it get the money?',
     async play(stage) {
       nameParties(stage);
@@ -276,8 +266,7 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
     decidedBy: ['twice the reward', 'twice the reward'],
   },
 
-  {
-    id: 'shorter-interval',
+  'shorter-interval': {
     question: 'Waiting ten minutes for a Bitcoin block is annoying. What if a block were found every second?',
     whatIf: true,
     async play(stage) {
@@ -301,8 +290,7 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
     decidedBy: ['in vain', 'in vain'],
   },
 
-  {
-    id: 'more-miners',
+  'more-miners': {
     question: 'Four times as many miners join. Will blocks be created at a permanently higher rate?',
     system: peopleWith({ retargetBlocks: 10 }),
     async play(stage) {
@@ -333,8 +321,7 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
     decidedBy: ['next 200 minutes', 'next 200 minutes'],
   },
 
-  {
-    id: 'light-client',
+  'light-client': {
     question:
       'Z’s phone has only the headers of Bitcoin’s blocks. A corrupt peer claims that Y’s payment to Z is in the last block. Does Z believe it?',
     async play(stage) {
@@ -359,8 +346,7 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
     decidedBy: ['Z rejects', 'Z accepts'],
   },
 
-  {
-    id: 'corrupt-peers',
+  'corrupt-peers': {
     question:
       'Z’s phone asks one honest Bitcoin peer and two that collude: Y’s payment to Z is confirmed only in their own short fork. Does Z believe that it is paid?',
     async play(stage) {
@@ -385,4 +371,4 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
     anomaly: 'yes: Z ships, and is not paid',
     decidedBy: ['Z checks', 'Z checks'],
   },
-]);
+});

@@ -11,9 +11,8 @@ const SIGNER_NOT_CHECKED: RuleOff = {
   }),
 };
 
-export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: threeRegions }, [
-  {
-    id: 'first-come',
+export const BLOCKSTACK_QUESTIONS = askedAbout(people, threeRegions, {
+  'first-come': {
     question:
       'Zooko’s triangle says that readable names without a central authority can hardly be unique. Alice and Bob register “rtm” at the same moment. The chain does not fork. Do name servers name different owners?',
     async play(stage) {
@@ -38,8 +37,7 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
     decidedBy: ['nobody, nobody, nobody', 'alice, bob, nobody'],
   },
 
-  {
-    id: 'taken',
+  taken: {
     question: 'Alice has “rtm”. Mallory pays the fee, and registers the name again. Who has it?',
     async play(stage) {
       await ask(stage, 'alice', 'register', 'rtm');
@@ -52,8 +50,7 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
     decidedBy: ['Mallory: register(rtm) →', 'Mallory: register(rtm) →'],
   },
 
-  {
-    id: 'front-running',
+  'front-running': {
     question:
       'Mallory sees Alice’s registration of “rtm” while it waits for a block, and pays more to be in that block first. Who gets the name?',
     async play(stage) {
@@ -71,8 +68,7 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
     anomaly: 'the name belongs to mallory',
   },
 
-  {
-    id: 'copied-preorder',
+  'copied-preorder': {
     question:
       'What if the hash in a preorder did not say whose it is? Mallory copies Alice’s hash into a preorder of her own. When Alice reveals the name, Mallory pays more to register it first. Who gets it?',
     whatIf: true,
@@ -98,8 +94,7 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
     anomaly: 'the name belongs to mallory',
   },
 
-  {
-    id: 'guessed-name',
+  'guessed-name': {
     question:
       'What if a preorder held just hash(name), without a secret? Mallory has a list of likely names. Can she tell which one Alice wants?',
     whatIf: true,
@@ -120,8 +115,7 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
     anomaly: 'yes: the hash of “rtm” fits',
   },
 
-  {
-    id: 'fee',
+  fee: {
     question: 'Mallory wants to have every useful name, and burns nothing for it. How many of five does she get?',
     async play(stage) {
       const names = ['mit', 'rtm', 'frans', 'music', 'shop'];
@@ -138,8 +132,7 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
     anomaly: 'she gets 5 of the five names',
   },
 
-  {
-    id: 'foreign-transfer',
+  'foreign-transfer': {
     question:
       'Anyone can submit any Bitcoin transaction. Mallory submits one by which “rtm” goes from Alice to her. Who has it?',
     async play(stage) {
@@ -154,8 +147,7 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
     anomaly: 'the name belongs to mallory',
   },
 
-  {
-    id: 'sold-twice',
+  'sold-twice': {
     question: 'Alice sells “rtm” to Bob, and some hours later once more, to Mallory. Who has it?',
     async play(stage) {
       await ask(stage, 'alice', 'register', 'rtm');
@@ -171,8 +163,7 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
     anomaly: 'the name belongs to mallory',
   },
 
-  {
-    id: 'revoked',
+  revoked: {
     question:
       'A thief has Bob’s phone with his private key. Bob revokes his name, with a copy of the key. Can the thief go on as Bob?',
     async play(stage) {
@@ -196,8 +187,7 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
     anomaly: 'yes: the name works again',
   },
 
-  {
-    id: 'abandoned-fork',
+  'abandoned-fork': {
     question:
       'Mallory registers “rtm” while she is cut off with a minority of the miners. Alice registers it in the rest of the world. Who has it when the partition heals?',
     async play(stage) {
@@ -220,8 +210,7 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
     decidedBy: ['alice, alice, alice', 'alice, alice, mallory'],
   },
 
-  {
-    id: 'false-name-server',
+  'false-name-server': {
     question:
       'Bob’s list says “buy milk”. What if Alice used Mallory’s name server, which says that “bob” belongs to Mallory’s key? Alice reads Bob’s list.',
     whatIf: true,
@@ -237,8 +226,7 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
     anomaly: 'Alice reads “send money to Mallory”',
   },
 
-  {
-    id: 'false-zone-file',
+  'false-zone-file': {
     question:
       'Bob has moved to another storage provider. Blockstack’s Atlas network gives Alice his old zone file, which names the old provider. Does she read his outdated to-do list?',
     async play(stage) {
@@ -263,8 +251,7 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
     decidedBy: ['refused', 'get profile.json'],
   },
 
-  {
-    id: 'forged-file',
+  'forged-file': {
     question:
       'The storage provider gives Alice a list written by Mallory instead of Bob’s. Does she accept it as Bob’s?',
     async play(stage) {
@@ -290,8 +277,7 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
     decidedBy: ['refused', '→ send money'],
   },
 
-  {
-    id: 'other-app',
+  'other-app': {
     question:
       'Bob’s to-do list says “buy milk”. He also plays a game, whose vendor nobody knows, and the game tries to change the list. What does Alice read there?',
     async play(stage) {
@@ -309,4 +295,4 @@ export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: three
     anomaly: 'Alice reads “buy more games”',
     decidedBy: [/intrude.* →/, /intrude.* →/],
   },
-]);
+});

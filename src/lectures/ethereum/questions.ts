@@ -13,9 +13,8 @@ const HOUSE_NUMBERS = [31, 592, 65, 358];
 /** Wei of a bet: much more than its gas. */
 const STAKE = 1_000_000;
 
-export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRegions }, [
-  {
-    id: 'price-promise',
+export const ETHEREUM_QUESTIONS = askedAbout(people, threeRegions, {
+  'price-promise': {
     question:
       'A shop’s contract promises that its price of 100 only falls, and calls no other contract. Its owner wants 500 from now on. Can the promise be broken?',
     async play(stage) {
@@ -35,8 +34,7 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
     decidedBy: [/upgrade.* →/, /upgrade.* →/],
   },
 
-  {
-    id: 'every-node',
+  'every-node': {
     question:
       'Y writes on a billboard. Each of three nodes runs the contract by itself. Do all of them come to the same state?',
     system: peopleWith({ peers: 3 }),
@@ -64,8 +62,7 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
     decidedBy: ['hashes of', 'hashes of'],
   },
 
-  {
-    id: 'gas-left-over',
+  'gas-left-over': {
     question:
       'Y pays Z, and allows 1,000,000 gas at 1 wei each for it. The payment takes 21,000. What does Y pay for gas?',
     async play(stage) {
@@ -84,8 +81,7 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
     anomaly: '1000000 wei',
   },
 
-  {
-    id: 'endless-loop',
+  'endless-loop': {
     question: 'Q calls a contract that loops forever, with 100,000 gas at 1 wei each. What does Q pay?',
     async play(stage) {
       const q = new Person(stage, 'Q');
@@ -105,8 +101,7 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
     anomaly: '0 wei (out of gas)',
   },
 
-  {
-    id: 'out-of-gas',
+  'out-of-gas': {
     question:
       'A contract pays dividends to three shareholders, one after the other. The gas runs out at the third. Who has been paid?',
     async play(stage) {
@@ -125,8 +120,7 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
     anomaly: '2 of three (out of gas)',
   },
 
-  {
-    id: 'callee-fails',
+  'callee-fails': {
     question:
       'A contract pays dividends to three shareholders, without try/catch. The second one is a contract that divides by zero when it is paid. How many get their dividends?',
     async play(stage) {
@@ -141,8 +135,7 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
     anomaly: '2 of three (all went well)',
   },
 
-  {
-    id: 'try-catch',
+  'try-catch': {
     question:
       'One of three shareholders is a contract that divides by zero when it is paid. Can the others still get their dividends?',
     system: peopleWith({ instead: { Dividends: 'PatientDividends' } }),
@@ -159,8 +152,7 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
     anomaly: 'no: 0 are paid',
   },
 
-  {
-    id: 'callee-out-of-gas',
+  'callee-out-of-gas': {
     question:
       'A contract pays dividends to three shareholders, gives each call a gas limit, and catches errors. The second one loops until its gas is used up. Do the others get their dividends?',
     system: peopleWith({ instead: { Dividends: 'ThriftyDividends' } }),
@@ -176,8 +168,7 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
     anomaly: 'no: out of gas',
   },
 
-  {
-    id: 'token-from-nothing',
+  'token-from-nothing': {
     question: 'Q has no tokens, and sends one to Z. How many tokens does Q have then?',
     async play(stage) {
       const [y, z, q] = [new Person(stage, 'Y'), new Person(stage, 'Z'), new Person(stage, 'Q')];
@@ -194,8 +185,7 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
     decidedBy: [/transfer.* →/, /transfer.* →/],
   },
 
-  {
-    id: 'allowance',
+  allowance: {
     question:
       'Y has allowed Q to take 100 tokens, and replaces that allowance by one of 50. Q sees the transaction coming, and is quick. How many tokens can Q take?',
     whatIf: true,
@@ -219,8 +209,7 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
     decidedBy: [/changeAllowance.* →/, /changeAllowance.* →/],
   },
 
-  {
-    id: 'private-variable',
+  'private-variable': {
     question:
       'A casino keeps the number on which the next bet is won in a variable that is not public. Can Q know the number before the bet?',
     whatIf: true,
@@ -241,8 +230,7 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
     decidedBy: [/storage.* →/, /storage.* →/],
   },
 
-  {
-    id: 'random-number',
+  'random-number': {
     question:
       'What if a casino flipped its coin by the time of the block? Q’s friend is a miner, and puts Q’s bets into its own blocks. How many of four bets does Q win?',
     whatIf: true,
@@ -268,8 +256,7 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
     anomaly: '4 of four',
   },
 
-  {
-    id: 'front-running',
+  'front-running': {
     question:
       'A contract gives a name to the first who registers it. Y sends a registration of “hamburger”. The miner of the next block sees the transaction, and wants the name, too. Who gets it?',
     whatIf: true,
@@ -291,8 +278,7 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
     anomaly: 'the miner: Y hears that the name is taken',
   },
 
-  {
-    id: 're-entrancy',
+  're-entrancy': {
     question:
       'A bank’s Withdraw() pays first, and then sets the balance to 0. Y and Z have 300 wei each in it. Q’s contract puts in 100 and withdraws; whenever it is paid, it withdraws again. How much does it get?',
     whatIf: true,
@@ -311,8 +297,7 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
     anomaly: '700 wei, and 0 are left in the bank',
   },
 
-  {
-    id: 'flash-loan',
+  'flash-loan': {
     question:
       'Q’s contract takes a flash loan of 1000 wei, without any security, and does not pay it back. What has the lender lost?',
     async play(stage) {
@@ -330,8 +315,7 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
     decidedBy: [/lend, .* →/, /lend, .* →/],
   },
 
-  {
-    id: 'signed-once',
+  'signed-once': {
     question: 'Y signs a payment of 100 wei to Z. Z sends it again when it is in the chain. What does Z get?',
     async play(stage) {
       const [y, z] = [new Person(stage, 'Y'), new Person(stage, 'Z')];
@@ -354,8 +338,7 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
     decidedBy: ['send(payment) →', 'send(payment) →'],
   },
 
-  {
-    id: 'reorganisation',
+  reorganisation: {
     question:
       'Y calls an Ethereum contract, but the block with that call is in a fork that loses. Y’s wallet wants six confirmations. Does it report a success that does not last?',
     system: peopleWith({ peers: 3, confirmations: 6 }),
@@ -382,8 +365,7 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
     decidedBy: [/Eat at Y’s.* →/, /Eat at Y’s.* →/],
   },
 
-  {
-    id: 'gas-price',
+  'gas-price': {
     question:
       'Blocks are full. Y asks first and offers 1 wei for a unit of gas, Z asks later and offers 2. Whose transaction comes first?',
     system: peopleWith({ maxBlockGas: 30_000 }),
@@ -407,8 +389,7 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
     anomaly: 'Y, who asked first',
   },
 
-  {
-    id: 'gas-limit',
+  'gas-limit': {
     question:
       'A wallet has to name a gas limit before a call runs. What if it always named 60,000, about three plain payments? Y writes a text on a billboard. Does the gas suffice?',
     whatIf: true,
@@ -427,4 +408,4 @@ export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRe
     }),
     anomaly: 'no: out of gas',
   },
-]);
+});

@@ -58,9 +58,8 @@ async function beginWithZeros(stage: Stage, client: SimNode, ...keys: string[]):
   stage.begin();
 }
 
-export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
-  {
-    id: 'in-step',
+export const FARM_QUESTIONS = askedAbout(farm, rack, {
+  'in-step': {
     question: 'x is 0. T1 and T2 both do x = x + 1, in lockstep. How many are told “committed”, and what is x?',
     async play(stage) {
       const [one, two, reader] = namePrimaries(stage, 'T1', 'T2', 'reader');
@@ -77,8 +76,7 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
     decidedBy: ['LOCK refused', 'T2: LOCK granted'],
   },
 
-  {
-    id: 'version-changed',
+  'version-changed': {
     question:
       'x is 0, and T2 reads it, to add 1. Then T1 does all of x = x + 1, and releases the lock. Now T2 wants to lock x. Does T2 commit?',
     async play(stage) {
@@ -110,8 +108,7 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
     decidedBy: ['LOCK refused', 'T2: LOCK granted'],
   },
 
-  {
-    id: 'validate',
+  validate: {
     question: 'x and y are 0. T1: if x is 0, then y = 1. T2: if y is 0, then x = 1. Can both be 1 in the end?',
     async play(stage) {
       const [one, two, reader] = namePrimaries(stage, 'T1', 'T2', 'reader');
@@ -132,8 +129,7 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
     decidedBy: ['now locked', 'COMMIT-PRIMARY'],
   },
 
-  {
-    id: 'read-only',
+  'read-only': {
     question:
       'x is 1 and y is 0. A transaction only reads, x and then y, without locks. In between, another one moves 1 from x to y. What does the reader get?',
     async play(stage) {
@@ -158,8 +154,7 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
     decidedBy: ['VALIDATE x', 'reader: commit → committed'],
   },
 
-  {
-    id: 'aborted',
+  aborted: {
     question:
       'FaRM transaction T1 has locked y to write it, and then finds that x, which it has read, has changed. What becomes of T1, and of y?',
     async play(stage) {
@@ -178,8 +173,7 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
     decidedBy: ['gone: y locked', 'y’s primary: y = from'],
   },
 
-  {
-    id: 'primary-crashes',
+  'primary-crashes': {
     question:
       'A client was told that its transaction has committed. Then the primary crashes, for good. Is the write still there?',
     async play(stage) {
@@ -195,8 +189,7 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
     decidedBy: ['COMMIT-BACKUP x', 'TC → primary: COMMIT-PRIMARY'],
   },
 
-  {
-    id: 'old-write',
+  'old-write': {
     question:
       'FaRM’s backups receive a write in their logs, which are later truncated. The primary crashes long after that. Where is the write?',
     async play(stage) {
@@ -215,8 +208,7 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
     decidedBy: ['backups: x = value', 'backups: TRUNCATE'],
   },
 
-  {
-    id: 'yes-too-early',
+  'yes-too-early': {
     question:
       'The coordinator tells its application “committed”. At that moment, it crashes together with all backups. Is the write still there?',
     async play(stage) {
@@ -236,8 +228,7 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
     decidedBy: ['the log has COMMIT-PRIMARY', 'the log has LOCK'],
   },
 
-  {
-    id: 'primary-and-coordinator',
+  'primary-and-coordinator': {
     question:
       'In FaRM, only the primary has been told to commit a transaction. It crashes together with the coordinator, just after the coordinator has said “committed”. What do the backups do?',
     async play(stage) {
@@ -258,8 +249,7 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
     decidedBy: ['recovery: commit', 'recovery: abort'],
   },
 
-  {
-    id: 'crash-after-lock',
+  'crash-after-lock': {
     question:
       'A transaction has all its locks. Its coordinator crashes before it could see that something it read has changed. Does recovery commit?',
     async play(stage) {
@@ -286,8 +276,7 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
     decidedBy: ['recovery: abort', 'recovery: commit'],
   },
 
-  {
-    id: 'locked-for-ever',
+  'locked-for-ever': {
     question: 'A coordinator crashes while it holds the lock on x, and never comes back. Is x locked forever?',
     async play(stage) {
       const [one, two] = nameReplicas(stage, 'T1', 'T2');
@@ -312,8 +301,7 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
     decidedBy: ['recovery: abort', 'the log has LOCK'],
   },
 
-  {
-    id: 'old-primary',
+  'old-primary': {
     question:
       'A FaRM client and a primary are cut off together. The others choose a new primary, and write a new value. One-sided reads bypass the server’s CPU: what does the client read?',
     async play(stage) {
@@ -338,8 +326,7 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
     decidedBy: ['has no lease', 'client → primary: RDMA read x'],
   },
 
-  {
-    id: 'power-failure',
+  'power-failure': {
     question:
       'FaRM confirms a write when it is in the RAM of three machines, and on no disk. Then the power fails, for all of them at once. What is left?',
     async play(stage) {
@@ -368,4 +355,4 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
     anomaly: 'the confirmed write is gone',
     decidedBy: ['primary: after the restart', 'primary: after the restart'],
   },
-]);
+});

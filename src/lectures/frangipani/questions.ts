@@ -64,9 +64,8 @@ async function timeToEditFiles(stage: Stage, count: number): Promise<number> {
   return stage.world.nowMs - startMs;
 }
 
-export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: datacenter }, [
-  {
-    id: 'cat-grades',
+export const FRANGIPANI_QUESTIONS = askedAbout(frangipani, datacenter, {
+  'cat-grades': {
     question: 'WS1 creates and writes /grades, in its cache. WS2 runs “cat /grades”. Does it see what WS1 has written?',
     async play(stage) {
       const [ws1, ws2] = workstationsOf(stage);
@@ -82,8 +81,7 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
     decidedBy: ['WS1 → Petal: write entries', 'WS1 → LS: release'],
   },
 
-  {
-    id: 'two-readers',
+  'two-readers': {
     question:
       'Workstations WS1 and WS2 read the same file again and again. Does each read take the file’s lock away from the other?',
     async play(stage) {
@@ -106,8 +104,7 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
     decidedBy: ['WS1: read(/f) →', 'LS → WS2: revoke(/)'],
   },
 
-  {
-    id: 'two-creates',
+  'two-creates': {
     question:
       'WS1 creates /a and WS2 creates /b, at the same time in the same directory. Does one overwrite the other’s change?',
     async play(stage) {
@@ -128,8 +125,7 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
     decidedBy: ['revoke(/)', 'WS1: / [a] (dirty)'],
   },
 
-  {
-    id: 'half-a-create',
+  'half-a-create': {
     question:
       'WS1 crashes while it writes a new file to Petal: the directory has the name, but there is no i-node yet. Does WS2 see the mess?',
     async play(stage) {
@@ -155,8 +151,7 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
     decidedBy: ['WS2 → Petal: write inode', 'b?'],
   },
 
-  {
-    id: 'half-a-rename',
+  'half-a-rename': {
     question:
       'WS1 moves a file from /old to /new, and crashes when one of the two directories is in Petal. Where is the file: in both, in one, in neither?',
     async play(stage) {
@@ -186,8 +181,7 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
     decidedBy: ['WS2 → Petal: write entries', 'WS1 → Petal: write entries'],
   },
 
-  {
-    id: 'until-it-reboots',
+  'until-it-reboots': {
     question:
       'WS1 has crashed with a lock, and its user has gone home. What if the lock server waited for WS1 to come back? WS2 needs the lock.',
     whatIf: true,
@@ -213,8 +207,7 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
     decidedBy: ['recover from the log', 'revoke(/) (lost)'],
   },
 
-  {
-    id: 'dead-owner',
+  'dead-owner': {
     question:
       'WS1 has created the file f and called fsync. It crashes while it holds the lock of the directory. What if the lock server just gave the lock to WS2, which lists the directory?',
     whatIf: true,
@@ -232,8 +225,7 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
     decidedBy: ['WS2 → Petal: write', 'LS → WS2: grant'],
   },
 
-  {
-    id: 'why-delay',
+  'why-delay': {
     question:
       'WS1 creates and removes temporary files, in a directory of its own. What if it wrote its log to Petal after each operation?',
     whatIf: true,
@@ -258,8 +250,7 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
     decidedBy: ['dir [temporary] (dirty)', 'write log'],
   },
 
-  {
-    id: 'unwritten-log',
+  'unwritten-log': {
     question: 'WS1 creates the file f, and crashes before it has written its log to Petal. Does WS2 find the file?',
     async play(stage) {
       const [ws1, ws2] = workstationsOf(stage);
@@ -274,8 +265,7 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
     decidedBy: ['WS1: crashes', 'write log'],
   },
 
-  {
-    id: 'delete-create-recover',
+  'delete-create-recover': {
     question:
       'WS1 deletes d/f. WS2 creates d/f. WS1 crashes, and WS3 recovers it from its log. Does recovery delete the new file?',
     async play(stage) {
@@ -299,8 +289,7 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
     decidedBy: ['WS3 → LS: recovered', /WS3 → Petal: .*dir \[\]/],
   },
 
-  {
-    id: 'lock-for-recovery',
+  'lock-for-recovery': {
     question:
       'Workstation WS1 has died holding a directory’s lock, and WS2 replays WS1’s log. What if WS2 acquired that lock first, as for any other write?',
     whatIf: true,
@@ -324,8 +313,7 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
     decidedBy: ['WS2 → Petal: write', 'WS2 → LS: request(/)'],
   },
 
-  {
-    id: 'careful-program',
+  'careful-program': {
     question:
       'A program writes a new version of /data, calls fsync, and then creates /ready. Its workstation crashes after WS2 has seen /ready. Is the data there?',
     async play(stage) {
@@ -346,8 +334,7 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
     decidedBy: ['write content', 'WS1: crashes'],
   },
 
-  {
-    id: 'cut-off',
+  'cut-off': {
     question:
       'WS1 has a copy of /x, and is cut off for longer than its lease. WS2 changes /x. The network is back, and WS1 reads /x at once. What does it read?',
     async play(stage) {
@@ -370,8 +357,7 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
     decidedBy: ['WS1: gone: / [x]', 'read(/x) → old'],
   },
 
-  {
-    id: 'late-write',
+  'late-write': {
     question:
       'Petal may accept writes of a workstation that has been declared dead. WS1’s write is delayed in the network until its lease has expired and WS2 has written the same file. Which content stays?',
     whatIf: true,
@@ -403,8 +389,7 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
     decidedBy: ['lease is over', 'write content (late)'],
   },
 
-  {
-    id: 'own-files',
+  'own-files': {
     question:
       'Nine people use Frangipani, each for their own files. How much slower is their work than that of one person alone (Figure 5)?',
     // With several racks, the times would tell who is near the lock servers' leader, and not how busy that is.
@@ -433,8 +418,7 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
     anomaly: 'about 2 times as long',
   },
 
-  {
-    id: 'petal-crashes',
+  'petal-crashes': {
     question:
       'WS1 writes a file and calls fsync. Then it crashes for good, and so does S1, the primary of the Petal pair. Is the file’s content gone?',
     async play(stage) {
@@ -454,8 +438,7 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
     decidedBy: ['copy blocks', 'S1: crashes'],
   },
 
-  {
-    id: 'petal-returns',
+  'petal-returns': {
     question:
       'S1 of a Petal pair fails, and S2 goes on alone. S1 restarts, and has missed many writes. Then S2 fails. Is everything there?',
     async play(stage) {
@@ -481,8 +464,7 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
     decidedBy: ['S2 → S1: copy blocks', 'WS2: / []'],
   },
 
-  {
-    id: 'two-petal-primaries',
+  'two-petal-primaries': {
     question:
       'The two servers of a Petal pair cannot reach each other. WS1 reaches only the first, WS2 only the second. WS1 writes /f. Does WS2 read its old content?',
     async play(stage) {
@@ -515,4 +497,4 @@ export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: d
     }),
     anomaly: 'yes: WS2 reads the old content',
   },
-]);
+});

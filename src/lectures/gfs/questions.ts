@@ -61,9 +61,8 @@ const withFastCoordinator: LectureSystem = {
   },
 };
 
-export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
-  {
-    id: 'two-writers',
+export const GFS_QUESTIONS = askedAbout(gfs, datacenter, {
+  'two-writers': {
     question:
       'What if clients sent every write to both replicas, and read at either? C1 writes x = 1 while C2 writes x = 2. Afterwards C3 reads at S1, and C4 at S2.',
     whatIf: true,
@@ -89,8 +88,7 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     decidedBy: ['S1 → S2: Store', 'C1 → S2: Store (late)'],
   },
 
-  {
-    id: 'same-time',
+  'same-time': {
     question: 'Two clients append a record at exactly the same time. Do they overwrite each other’s records?',
     async play(stage) {
       const { c1, c2 } = await fileWith(stage, 'a');
@@ -114,8 +112,7 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     decidedBy: ['write at 45', 'write at 30 ⇒ [a b d]'],
   },
 
-  {
-    id: 'deaf-secondary',
+  'deaf-secondary': {
     question:
       'The secondary S3 does not hear the primary S1 any more. C1 appends b, and is told that this has succeeded. Then C2, whose nearest replica is S3, opens the file. Does C2 see b?',
     async play(stage) {
@@ -130,8 +127,7 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     decidedBy: ['S1 → C1: failed', 'S1 → C1: appended'],
   },
 
-  {
-    id: 'how-often',
+  'how-often': {
     question:
       'A file has the record a. The secondary S3 misses the append of b, so the primary reports an error to C1. How often does a reader at the primary find b in the end?',
     async play(stage) {
@@ -150,8 +146,7 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     decidedBy: ['C1 → S1: append', 'append(log, b) → true'],
   },
 
-  {
-    id: 'old-primary',
+  'old-primary': {
     question:
       'C1 has cached that S1 is the primary. S1 was down, and another server is the primary now. C1 sends the record c to S1. Is c in the file when C1 is told “ok”?',
     async play(stage) {
@@ -177,8 +172,7 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     decidedBy: ['S1 → C1: failed', 'S1: [a c]'],
   },
 
-  {
-    id: 'old-list',
+  'old-list': {
     question:
       'A file has the record a, and C2 has cached which servers have it. The nearest one, S3, misses the append of b. Which records does C2 find, duplicates aside, and which after it opens the file again?',
     async play(stage) {
@@ -201,8 +195,7 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     decidedBy: ['C2 → S1: read', 'C2 → S3: read'],
   },
 
-  {
-    id: 'coordinator-restarts',
+  'coordinator-restarts': {
     question: 'A file has the record a. The coordinator crashes and restarts. Has it forgotten the file?',
     async play(stage) {
       const { c1 } = await fileWith(stage, 'a');
@@ -217,8 +210,7 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     decidedBy: ['CO: restarts', 'CO: files: 0'],
   },
 
-  {
-    id: 'checkpoint',
+  checkpoint: {
     question:
       'After 40 new files, the coordinator has replaced most of its log by a checkpoint. It crashes and restarts. How many files does it know?',
     async play(stage) {
@@ -238,8 +230,7 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     anomaly: 'it knows 6 of the 40 files',
   },
 
-  {
-    id: 'two-primaries',
+  'two-primaries': {
     question:
       'A file has the record a. The coordinator cannot reach the primary S1, but clients can. C2 asks the coordinator for a primary and appends b, and C1 appends c at S1. Does a split brain lose one of them?',
     async play(stage) {
@@ -270,8 +261,7 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     decidedBy: ['C2 → S1: append', 'write at 15 ⇒ [a c]'],
   },
 
-  {
-    id: 'stale-comes-first',
+  'stale-comes-first': {
     question:
       'A file has the record a. S3 is down, and misses the append of b. Then S1 and S2 crash, and S3 comes back first. Does the coordinator use its old copy?',
     async play(stage) {
@@ -294,8 +284,7 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     decidedBy: ['C2 → S1: read', 'C2 → S3: read'],
   },
 
-  {
-    id: 'new-replica',
+  'new-replica': {
     question:
       'A chunkserver is lost for good. The coordinator copies its chunk to another server while clients go on appending. Does the new replica miss a record?',
     async play(stage) {
@@ -316,8 +305,7 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     anomaly: 'yes: it has 2 of 40 records',
   },
 
-  {
-    id: 'power-failure',
+  'power-failure': {
     question:
       'A client is told that its record is appended. Then the whole building loses power, and all servers restart. Is the record still there?',
     async play(stage) {
@@ -336,8 +324,7 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     decidedBy: ['C1: read(log) → a', 'S2: gone: version 1, [a]'],
   },
 
-  {
-    id: 'version-on-disk',
+  'version-on-disk': {
     question:
       'A chunk with the record a gets a new lease, and so a new version number. Before the next append, all machines lose power. Can the chunk be read when the servers are back?',
     async play(stage) {
@@ -363,8 +350,7 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     anomaly: 'no: every replica looks stale',
   },
 
-  {
-    id: 'bad-disk',
+  'bad-disk': {
     question:
       'The disk of the nearest replica, S1, has changed a letter of the record “hello”. What does a reader get?',
     async play(stage) {
@@ -384,8 +370,7 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     decidedBy: ['S1 → C1: error', 'C1 → S1: read'],
   },
 
-  {
-    id: 'fast-clock',
+  'fast-clock': {
     question:
       'What if the coordinator’s clock ran three times as fast as the others? S1 has the only replica, and the lease. S3 comes up to take a copy, and C1 appends b. Then C2, whose nearest server is S3, opens the file.',
     whatIf: true,
@@ -408,8 +393,7 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     decidedBy: ['C2 → S1: read', 'copy the chunk'],
   },
 
-  {
-    id: 'deleted-file',
+  'deleted-file': {
     question:
       'A file is deleted while one of its chunkservers is down. That one comes back. Does it keep its chunk forever?',
     async play(stage) {
@@ -431,4 +415,4 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     anomaly: 'yes: the chunk is still there',
     decidedBy: ['S3: gone: version 1', 'S3: restarts'],
   },
-]);
+});

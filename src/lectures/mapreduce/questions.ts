@@ -2,9 +2,8 @@ import { rack } from '../../compare/topology.ts';
 import { askedAbout, inFile } from '../question.ts';
 import { firstReducer, outputOf, runJob, slowDown, wordCountWith } from './word-count.ts';
 
-export const MAPREDUCE_QUESTIONS = askedAbout({ system: wordCountWith({}), topology: rack }, [
-  {
-    id: 'more-workers',
+export const MAPREDUCE_QUESTIONS = askedAbout(wordCountWith({}), rack, {
+  'more-workers': {
     question: 'One worker takes 1.3 s to count 1200 words. How long do four workers take?',
     async play(stage) {
       return `the job takes ${await runJob(stage)} s`;
@@ -16,8 +15,7 @@ export const MAPREDUCE_QUESTIONS = askedAbout({ system: wordCountWith({}), topol
     anomaly: 'the job takes 1.33 s',
   },
 
-  {
-    id: 'network-limit',
+  'network-limit': {
     question:
       'In 2004 a machine could send data more slowly than it could read and process it. With such a network, what takes longest: the maps, or the shuffle with the reduces?',
     system: wordCountWith({ sendBytesPerMs: 1 }),
@@ -37,8 +35,7 @@ export const MAPREDUCE_QUESTIONS = askedAbout({ system: wordCountWith({}), topol
     anomaly: 'the maps, with 86 % of the time',
   },
 
-  {
-    id: 'local-input',
+  'local-input': {
     question:
       'The input has four splits, each on the disks of two of the four workers. How many splits cross the network to their map task?',
     async play(stage) {
@@ -55,8 +52,7 @@ export const MAPREDUCE_QUESTIONS = askedAbout({ system: wordCountWith({}), topol
     decidedBy: ['coordinator → W1: map 1', 'read split 0'],
   },
 
-  {
-    id: 'early-reduce',
+  'early-reduce': {
     question:
       'W1 is slow, and is still running its map task. What if the idle workers started to reduce the output that exists so far?',
     whatIf: true,
@@ -76,8 +72,7 @@ export const MAPREDUCE_QUESTIONS = askedAbout({ system: wordCountWith({}), topol
     decidedBy: ['W1: has maps 1', 'coordinator → W4: reduce 0'],
   },
 
-  {
-    id: 'many-tasks',
+  'many-tasks': {
     question:
       'Four equal workers need 0.35 s. Now W1 runs at a quarter of its speed. What if there were just one map task for each worker, instead of five?',
     whatIf: true,
@@ -93,8 +88,7 @@ export const MAPREDUCE_QUESTIONS = askedAbout({ system: wordCountWith({}), topol
     anomaly: 'the job takes 1.33 s',
   },
 
-  {
-    id: 'straggler',
+  straggler: {
     question:
       'W1 is alive, but has flaky hardware, and needs 12 s for a map task that takes others 0.3 s. Does the job have to wait for it?',
     async play(stage) {
@@ -110,8 +104,7 @@ export const MAPREDUCE_QUESTIONS = askedAbout({ system: wordCountWith({}), topol
     decidedBy: ['coordinator → W3: map 1', 'W1: has maps 1'],
   },
 
-  {
-    id: 'map-worker-crashes',
+  'map-worker-crashes': {
     question:
       'A worker has completed its map task, and crashes before the reduces have fetched the output. Does the job finish?',
     async play(stage) {
@@ -134,8 +127,7 @@ export const MAPREDUCE_QUESTIONS = askedAbout({ system: wordCountWith({}), topol
     decidedBy: ['coordinator → W1: map 0', 'fetch output of map 0 (lost)'],
   },
 
-  {
-    id: 'impure-map',
+  'impure-map': {
     question:
       'What if Map were not deterministic, and emitted a random key for each word? A worker crashes in its reduce task. The other reduces have seen the first run of its map task, and this one will see the second.',
     whatIf: true,
@@ -158,8 +150,7 @@ export const MAPREDUCE_QUESTIONS = askedAbout({ system: wordCountWith({}), topol
     anomaly: 'the output counts 1192 of 1200 words',
   },
 
-  {
-    id: 'reduce-twice',
+  'reduce-twice': {
     question:
       'A worker is so slow that the coordinator gives its reduce task to a second one. Both finish, and write the same output file. What is in the output?',
     async play(stage) {
@@ -178,4 +169,4 @@ export const MAPREDUCE_QUESTIONS = askedAbout({ system: wordCountWith({}), topol
     anomaly: 'the output counts 1500 of 1200 words',
     decidedBy: ['W3 → GFS: rename to out-0', 'a,300 a,300'],
   },
-]);
+});

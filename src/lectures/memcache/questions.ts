@@ -4,9 +4,8 @@ import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { askedAbout, inFile } from '../question.ts';
 import { countersOf, nameEurope, nameParties, queriesOf, storeV1, valueOfK } from './cast.ts';
 
-export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: threeRegions }, [
-  {
-    id: 'stale-set',
+export const MEMCACHE_QUESTIONS = askedAbout(memcache, threeRegions, {
+  'stale-set': {
     question:
       'k is not in the cache. C1 misses, and reads v1 from the database. C2 writes v2, and deletes k from the cache. Only now does C1 set k to v1. What do others read from then on?',
     async play(stage) {
@@ -25,8 +24,7 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
     decidedBy: ['ignored', 'set(k, v1)'],
   },
 
-  {
-    id: 'stale-set-elsewhere',
+  'stale-set-elsewhere': {
     question:
       'C1, in cluster 1, misses k and reads v1 from the database. C2 writes v2, but deletes k only in its own cluster 2. Only now does C1 set k to v1. What is read in cluster 1 from then on?',
     system: memcacheWith({ clusters: 2 }),
@@ -45,8 +43,7 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
     decidedBy: ['DB → cluster 1: invalidate', 'set(k, v1)'],
   },
 
-  {
-    id: 'cold-cluster',
+  'cold-cluster': {
     question:
       'Cluster 2 is new, and copies values from cluster 1, which has k = v1. C2, in cluster 2, writes v2, and reads k before cluster 1 has heard of that. What does C2 read, and what three seconds later?',
     system: memcacheWith({ clusters: 2, coldCluster: 1 }),
@@ -68,8 +65,7 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
     decidedBy: ['ignored', 'set(k, v1)'],
   },
 
-  {
-    id: 'remote-write',
+  'remote-write': {
     question:
       'k is v1. C1 in Europe writes v2 to the primary region, in America, and reads k. The write has not been replicated to Europe yet. What does C1 see?',
     async play(stage) {
@@ -85,8 +81,7 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
     decidedBy: ['miss, remote', 'local DB: read k'],
   },
 
-  {
-    id: 'two-remote-writes',
+  'two-remote-writes': {
     question:
       'In memcache, key k has one remote marker, which any replicated write of k clears. C1 and then C2 write k from Europe. Only C1’s write has been replicated to Europe when C2 reads k. Does C2 see its own write?',
     whatIf: true,
@@ -108,8 +103,7 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
     decidedBy: ['miss, remote', 'gone: k remote'],
   },
 
-  {
-    id: 'own-write',
+  'own-write': {
     question: 'k is v1. C1 writes v2, and reads k at once. The database has not told the caches yet. What does C1 see?',
     async play(stage) {
       const { one, database, cache } = await storeV1(stage);
@@ -125,8 +119,7 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
     decidedBy: ['delete(k)', 'hit: v1'],
   },
 
-  {
-    id: 'missed-delete',
+  'missed-delete': {
     question:
       'k is v1. C1 writes v2 to the database, and crashes before it can delete k from the cache. For how long do others read v1?',
     async play(stage) {
@@ -146,8 +139,7 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
     decidedBy: ['invalidate(k)', 'hit: v1'],
   },
 
-  {
-    id: 'lost-invalidation',
+  'lost-invalidation': {
     question:
       'Cluster 1 has cached k = v1. C2, in cluster 2, writes v2, and the database’s delete for cluster 1 gets lost. What does C1 read in cluster 1, a second later?',
     system: memcacheWith({ clusters: 2 }),
@@ -172,8 +164,7 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
     decidedBy: ['invalidate(k) ⇒ gone', 'invalidate(k) (lost)'],
   },
 
-  {
-    id: 'delete-first',
+  'delete-first': {
     question:
       'k is v1. What if a writer deleted k from the cache before it writes to the database? C1 writes v2, and C2 reads k meanwhile. What does C1 read, before the database’s own delete arrives?',
     whatIf: true,
@@ -202,8 +193,7 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
     decidedBy: ['delete(k)', 'delete(k)'],
   },
 
-  {
-    id: 'set-on-write',
+  'set-on-write': {
     question:
       'What if a writer set k in the cache, and did not delete it? C1 writes v2, and then C2 writes v3, but C1’s message to the cache comes last. What do others read from then on?',
     whatIf: true,
@@ -236,8 +226,7 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
     decidedBy: ['delete(k) (late)', 'set(k, v2) (late)'],
   },
 
-  {
-    id: 'herd',
+  herd: {
     question:
       'k is popular, and somebody has just deleted it from the cache. Thirty requests miss at the same time. How many read the database?',
     async play(stage) {
@@ -257,8 +246,7 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
     decidedBy: ['try again', 'C1 → DB: read k'],
   },
 
-  {
-    id: 'lease-holder-dies',
+  'lease-holder-dies': {
     question: 'C1 holds the lease to refresh k, and crashes. Can anybody else ever read k?',
     async play(stage) {
       const { one, two } = await storeV1(stage);
@@ -282,8 +270,7 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
     decidedBy: ['C2: miss', 'try again'],
   },
 
-  {
-    id: 'failed-server',
+  'failed-server': {
     question: 'The cache server of k fails, and k is read a hundred times. How many of these reads reach the database?',
     async play(stage) {
       const { one, two, cache } = await storeV1(stage);
@@ -301,8 +288,7 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
     decidedBy: ['Gutter → C2: hit', 'C2 → DB: read k'],
   },
 
-  {
-    id: 'gutter-is-not-told',
+  'gutter-is-not-told': {
     question:
       'The cache server of k has failed, and Gutter has k = v1. Deletes are not sent to Gutter. A client writes v2. What do others read?',
     async play(stage) {
@@ -323,8 +309,7 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
     decidedBy: ['Gutter → C2: miss', 'Gutter → C2: hit: v1'],
   },
 
-  {
-    id: 'new-cluster',
+  'new-cluster': {
     question:
       'A region gets a second cluster, with empty caches. Its clients ask for 50 keys that the first cluster has. How many queries does the database get?',
     system: memcacheWith({ clusters: 2, coldCluster: 1 }),
@@ -346,8 +331,7 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
     decidedBy: ['C2 → cluster 1: get', 'C2 → DB: read'],
   },
 
-  {
-    id: 'popular-key',
+  'popular-key': {
     question:
       'One key is so popular that its cache server cannot keep up. The region doubles its cache servers, as a second cluster. How many of 60 gets does the busiest server have then?',
     system: memcacheWith({ clusters: 2 }),
@@ -368,8 +352,7 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
     anomaly: '60 of the 60 gets',
   },
 
-  {
-    id: 'in-cast',
+  'in-cast': {
     question:
       'A page needs 40 keys, and fetches them in parallel. What if the region’s eight cache servers were one cluster, and not four clusters of two?',
     whatIf: true,
@@ -388,8 +371,7 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
     anomaly: '8 servers answer the web server at the same moment',
   },
 
-  {
-    id: 'regional-pool',
+  'regional-pool': {
     question:
       'A region has two clusters and a regional pool. Clients of both clusters look at the same 20 photos, which are rarely requested. How many copies are in memory?',
     system: memcacheWith({ clusters: 2 }),
@@ -408,4 +390,4 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
     playedOn: memcacheWith({ clusters: 2, regionalPool: 0 }),
     anomaly: 'there are 40 copies',
   },
-]);
+});

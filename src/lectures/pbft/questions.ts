@@ -4,9 +4,8 @@ import { within } from '../../testkit/lab-test/within.ts';
 import { askedAbout, inFile } from '../question.ts';
 import { castOf, corrupt, inspect, SUSPECTED_MS, tellTwoExplanations } from './cast.ts';
 
-export const PBFT_QUESTIONS = askedAbout({ system: pbft, topology: rack }, [
-  {
-    id: 'one-reply',
+export const PBFT_QUESTIONS = askedAbout(pbft, rack, {
+  'one-reply': {
     question: 'C1 has written x = 1, and reads it. The quickest replica lies. What if C1 believed the first reply?',
     whatIf: true,
     async play(stage) {
@@ -25,8 +24,7 @@ export const PBFT_QUESTIONS = askedAbout({ system: pbft, topology: rack }, [
     decidedBy: ['reply: 1', 'reply: a lie'],
   },
 
-  {
-    id: 'forged-request',
+  'forged-request': {
     question: 'C1 writes x = 1. The primary passes the request on with another value. What does C1 read afterwards?',
     async play(stage) {
       const { R0, C1 } = castOf(stage);
@@ -41,8 +39,7 @@ export const PBFT_QUESTIONS = askedAbout({ system: pbft, topology: rack }, [
     decidedBy: ['new-view 1', 'x = a forgery'],
   },
 
-  {
-    id: 'two-stories',
+  'two-stories': {
     question:
       'The primary tells R1 and R2 that sequence number 1 is a write, and R3 that it is empty. What if backups did as they are told, as in Raft?',
     whatIf: true,
@@ -59,8 +56,7 @@ export const PBFT_QUESTIONS = askedAbout({ system: pbft, topology: rack }, [
     decidedBy: ['pre-prepare #1: no-op', 'pre-prepare #1: no-op'],
   },
 
-  {
-    id: 'three-replicas',
+  'three-replicas': {
     question:
       'Raft needs three replicas for one failure. What if PBFT had three, waited for two, and its primary sent each backup a different request?',
     whatIf: true,
@@ -73,8 +69,7 @@ export const PBFT_QUESTIONS = askedAbout({ system: pbft, topology: rack }, [
     decidedBy: ['R3 → R1: prepare', 'R0 → R2: pre-prepare'],
   },
 
-  {
-    id: 'silent-primary',
+  'silent-primary': {
     question:
       'The primary answers all messages, but assigns no sequence number to the request of C1. Is the request ever executed?',
     async play(stage) {
@@ -94,8 +89,7 @@ export const PBFT_QUESTIONS = askedAbout({ system: pbft, topology: rack }, [
     decidedBy: ['C1 → R1: request', 'C1 → R0: request'],
   },
 
-  {
-    id: 'lone-accuser',
+  'lone-accuser': {
     question: 'The primary is honest. R3 is Byzantine, and asks for a view change. Do the others follow?',
     async play(stage) {
       const { R1, last } = castOf(stage);
@@ -112,8 +106,7 @@ export const PBFT_QUESTIONS = askedAbout({ system: pbft, topology: rack }, [
     decidedBy: ['R3 → R0: view-change 1', 'R3 → R0: view-change 1'],
   },
 
-  {
-    id: 'third-phase',
+  'third-phase': {
     question:
       'Only R3 gets enough prepares for x = A and then x = B. The others change the view without R3, and choose the other order. What if R3 executed what is prepared, without commits?',
     whatIf: true,
@@ -147,8 +140,7 @@ export const PBFT_QUESTIONS = askedAbout({ system: pbft, topology: rack }, [
     decidedBy: ['R3: 1 executed', 'R3: 1 executed'],
   },
 
-  {
-    id: 'lying-successor',
+  'lying-successor': {
     question:
       'C1 has written x = 1 while R3 was away. The view changes, and the new primary R1 says that nothing was prepared. Does R3 get the write?',
     async play(stage) {
@@ -176,4 +168,4 @@ export const PBFT_QUESTIONS = askedAbout({ system: pbft, topology: rack }, [
     anomaly: 'no: R3 goes on without it',
     decidedBy: ['new-view 2', 'R3: new-view 1'],
   },
-]);
+});

@@ -3,9 +3,8 @@ import { askedAbout } from '../question.ts';
 import { Group, HEARTBEATS_MS } from './group.ts';
 import { changedRaft, raftWith } from './raft-with.ts';
 
-export const DEBUGGING_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: true }), topology: oneMillisecond }, [
-  {
-    id: 'strictly-longer',
+export const DEBUGGING_QUESTIONS = askedAbout(raftWith({ hasTimers: true }), oneMillisecond, {
+  'strictly-longer': {
     question:
       'A student’s servers vote only for a candidate whose log is longer than their own: > in the place of >=. Which symptom does the first test show?',
     whatIf: true,
@@ -23,8 +22,7 @@ export const DEBUGGING_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: tr
     decidedBy: ['S1 → S2: vote', 'S1 → S2: no vote'],
   },
 
-  {
-    id: 'vote-not-cleared',
+  'vote-not-cleared': {
     question:
       'A student’s servers keep votedFor when they see a higher term. The first election works. What happens when that leader crashes?',
     whatIf: true,
@@ -43,8 +41,7 @@ export const DEBUGGING_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: tr
     decidedBy: ['S3 → S2: vote', 'S3 → S2: no vote'],
   },
 
-  {
-    id: 'server-zero',
+  'server-zero': {
     question:
       'A student’s code treats votedFor = 0 as “no vote”, and S1 has id 0. S1 and S3 both ask S2 for its vote in term 1. What does the test see?',
     whatIf: true,
@@ -65,8 +62,7 @@ export const DEBUGGING_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: tr
     decidedBy: ['S2 → S3: no vote', 'S2 → S3: vote'],
   },
 
-  {
-    id: 'votes-counted-twice',
+  'votes-counted-twice': {
     question:
       'A student’s candidate counts replies, and asks again when one is slow. Of five servers, S1 reaches only the slow S2. Can S1 become the leader?',
     whatIf: true,
@@ -86,4 +82,4 @@ export const DEBUGGING_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: tr
     anomaly: 'yes: it counts the vote of S2 twice',
     decidedBy: ['S2 → S1: vote (late)', '⇒ LEADER'],
   },
-]);
+});

@@ -4,9 +4,8 @@ import { askedAbout } from '../question.ts';
 import { Group, HEARTBEATS_MS } from './group.ts';
 import { changedRaft, raftWith } from './raft-with.ts';
 
-export const ELECTION_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: true }), topology: oneMillisecond }, [
-  {
-    id: 'two-servers',
+export const ELECTION_QUESTIONS = askedAbout(raftWith({ hasTimers: true }), oneMillisecond, {
+  'two-servers': {
     question:
       'A service has two servers. What if each may go on alone when it hears nothing of the other, and the network between them breaks?',
     whatIf: true,
@@ -30,8 +29,7 @@ export const ELECTION_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: tru
     decidedBy: ['RequestVote, term 1 (lost)', 'S1: term 1, LEADER'],
   },
 
-  {
-    id: 'two-failures',
+  'two-failures': {
     question: 'Two of five servers have crashed. Can the leader still commit a command?',
     system: raftWith({ servers: 5 }),
     async play(stage) {
@@ -51,8 +49,7 @@ export const ELECTION_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: tru
     decidedBy: ['S1: executed 1', 'S1 → S4: AppendEntries'],
   },
 
-  {
-    id: 'start-returns',
+  'start-returns': {
     question:
       'What if the leader answered a put as soon as Start() has returned? S1 gets put(x, 1) while it is cut off, and then S2 is elected.',
     whatIf: true,
@@ -73,8 +70,7 @@ export const ELECTION_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: tru
     decidedBy: ['no answer', 'S1 → C1: OK'],
   },
 
-  {
-    id: 'follower-executes',
+  'follower-executes': {
     question:
       'What if a follower executed an entry as soon as it has it? Of five servers, only S2 gets the leader’s entry of term 1. The other three elect S3, which commits an entry of term 2.',
     whatIf: true,
@@ -98,8 +94,7 @@ export const ELECTION_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: tru
     decidedBy: ['S1 → S2: AppendEntries', 'S1 → S2: AppendEntries'],
   },
 
-  {
-    id: 'two-candidates',
+  'two-candidates': {
     question:
       'S1 and S3 cannot reach each other. Both start an election for term 1, and both request S2’s vote. Can the term have two leaders?',
     system: raftWith({}),
@@ -121,8 +116,7 @@ export const ELECTION_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: tru
     decidedBy: ['S2 → S3: no vote', 'S2 → S3: vote'],
   },
 
-  {
-    id: 'needless-election',
+  'needless-election': {
     question: 'The timer of S2 goes off although the leader S1 is alive and well. Does the needless election do harm?',
     system: raftWith({}),
     async play(stage) {
@@ -143,8 +137,7 @@ export const ELECTION_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: tru
     decidedBy: ['S2 → S1: RequestVote', 'S2 → S1: RequestVote'],
   },
 
-  {
-    id: 'failed-election',
+  'failed-election': {
     question:
       'All three timers go off at the same moment, and each server votes for itself. Will there ever be a leader?',
     async play(stage) {
@@ -163,8 +156,7 @@ export const ELECTION_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: tru
     decidedBy: ['S3: term 2', 'no vote'],
   },
 
-  {
-    id: 'split-vote',
+  'split-vote': {
     question: 'What if all servers had the same election timeout, and started at the same moment?',
     whatIf: true,
     async play(stage) {
@@ -183,8 +175,7 @@ export const ELECTION_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: tru
     decidedBy: ['S2 → S1: RequestVote', 'S2 → S1: no vote'],
   },
 
-  {
-    id: 'rare-heartbeats',
+  'rare-heartbeats': {
     question:
       'Election timeouts are 400 to 800 ms. What if the leader sent a heartbeat only once a second? Nothing fails for three seconds.',
     whatIf: true,
@@ -202,8 +193,7 @@ export const ELECTION_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: tru
     decidedBy: ['S1 → S2: heartbeat', 'S2: term 2'],
   },
 
-  {
-    id: 'lost-heartbeat',
+  'lost-heartbeat': {
     question:
       'Heartbeats come every 100 ms. What if the election timeout were only 120 to 180 ms, and the network dropped one heartbeat?',
     whatIf: true,
@@ -230,8 +220,7 @@ export const ELECTION_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: tru
     decidedBy: [/S2 → S1: heartbeat$/, 'S1: term 2'],
   },
 
-  {
-    id: 'long-timeout',
+  'long-timeout': {
     question:
       'What if the election timeout were 10 to 20 seconds, to be safe from needless elections? The leader crashes.',
     whatIf: true,
@@ -252,8 +241,7 @@ export const ELECTION_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: tru
     decidedBy: ['since the crash', 'since the crash'],
   },
 
-  {
-    id: 'minority-leader',
+  'minority-leader': {
     question:
       'The leader S1 is cut off together with S2. The other three elect S3. S1 does not know that, and gets a command. Does it execute the command?',
     system: raftWith({ servers: 5 }),
@@ -274,8 +262,7 @@ export const ELECTION_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: tru
     decidedBy: ['S1 → S2: AppendEntries', 'S1: executed 1'],
   },
 
-  {
-    id: 'old-leader',
+  'old-leader': {
     question:
       'S1 was cut off, and S2 has been elected. Now S1 reaches the follower S3 again, but not S2. Does S1 find out that it has been deposed?',
     system: raftWith({}),
@@ -297,4 +284,4 @@ export const ELECTION_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: tru
     anomaly: 'no: it still believes that it leads',
     decidedBy: ['S3 → S1: refused', 'S3 → S1: refused'],
   },
-]);
+});

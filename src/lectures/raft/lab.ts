@@ -5,9 +5,8 @@ import { changedRaft, onLogs, raftWith } from './raft-with.ts';
 
 const LOGS_WITH_S3_BEHIND = { S1: [1, 1], S2: [1, 1], S3: [1] };
 
-export const LAB_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMillisecond }, [
-  {
-    id: 'one-after-the-other',
+export const LAB_QUESTIONS = askedAbout(raftWith({}), oneMillisecond, {
+  'one-after-the-other': {
     question:
       'What if the leader called its followers one after the other, and waited for each reply? S2 takes 300 ms to answer. When is a command committed?',
     whatIf: true,
@@ -27,8 +26,7 @@ export const LAB_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMil
     decidedBy: ['S1 → S3: AppendEntries', 'S1 → S2: AppendEntries'],
   },
 
-  {
-    id: 'timer-reset',
+  'timer-reset': {
     question:
       'What if every RequestVote restarted the election timer, even a rejected one? S3 has too short a log to win, and starts an election every 300 ms.',
     whatIf: true,
@@ -49,8 +47,7 @@ export const LAB_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMil
     decidedBy: ['S2: term 4, voted S2', 'S3: term 4'],
   },
 
-  {
-    id: 'old-vote',
+  'old-vote': {
     question:
       'What if a candidate did not check its term when a reply arrives? The vote of S2 for term 1 reaches S1 in term 2, in which S2 has elected S3.',
     whatIf: true,
@@ -76,8 +73,7 @@ export const LAB_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMil
     decidedBy: ['vote (late)', 'vote (late)'],
   },
 
-  {
-    id: 'heartbeat-check',
+  'heartbeat-check': {
     question:
       'What if a heartbeat skipped the check of prevLogTerm, since it has no entries? S1 has an uncommitted entry of term 1. It comes back when S2 has committed another entry in that place.',
     whatIf: true,
@@ -102,8 +98,7 @@ export const LAB_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMil
     decidedBy: ['S2 → S1: AppendEntries [2]', 'S2 → S1: heartbeat ⇒ executed 1'],
   },
 
-  {
-    id: 'late-append',
+  'late-append': {
     question:
       'What if a follower always truncated its log after prevLogIndex? A duplicate of the AppendEntries with entry 1 reaches S2 after it has acknowledged entry 2.',
     whatIf: true,
@@ -127,8 +122,7 @@ export const LAB_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMil
     decidedBy: ['at 1 (a copy)', 'at 1 (a copy)'],
   },
 
-  {
-    id: 'match-index',
+  'match-index': {
     question:
       'What if the leader set matchIndex to the length of its log when a reply arrives? It has appended entry 2 while the reply to entry 1 was on its way.',
     whatIf: true,
@@ -151,4 +145,4 @@ export const LAB_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMil
     anomaly: 'S1 commits entry 2, which nobody else has',
     decidedBy: ['reply (late)', 'reply (late)'],
   },
-]);
+});

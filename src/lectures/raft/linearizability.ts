@@ -4,9 +4,8 @@ import { Group, HEARTBEATS_MS } from './group.ts';
 import { History, judgedAt } from './history.ts';
 import { changedRaft, raftWith } from './raft-with.ts';
 
-export const LINEARIZABILITY_QUESTIONS = askedAbout({ system: raftWith({ clients: 3 }), topology: oneMillisecond }, [
-  {
-    id: 'overlapping-reads',
+export const LINEARIZABILITY_QUESTIONS = askedAbout(raftWith({ clients: 3 }), oneMillisecond, {
+  'overlapping-reads': {
     question:
       'Wx1 writes 1 to x, and Rx1 reads 1. The read that began first sees the newer value. Is this history linearizable?',
     figure: ['|-Wx1-|   |---Wx2---|', '        |------Rx2------|', '         |-Rx1-|'],
@@ -27,8 +26,7 @@ export const LINEARIZABILITY_QUESTIONS = askedAbout({ system: raftWith({ clients
     anomaly: 'no: the history with Rx1 and then Rx2 is not linearizable',
   },
 
-  {
-    id: 'new-then-old',
+  'new-then-old': {
     question:
       'Both reads overlap the write of 2. The first one sees 2, and the second one, which begins after it, sees 1. Is this history linearizable?',
     figure: ['|-Wx1-| |--------Wx2--------|', '          |-Rx2-|', '                  |-Rx1-|'],
@@ -52,8 +50,7 @@ export const LINEARIZABILITY_QUESTIONS = askedAbout({ system: raftWith({ clients
     decidedBy: ['S3 → C3: ErrWrongLeader', 'S3 → C3: 1'],
   },
 
-  {
-    id: 'concurrent-writes',
+  'concurrent-writes': {
     question:
       'The write of 2 begins after the write of 1, but a reader sees first 2 and then 1. Is this history linearizable?',
     figure: ['|-Wx0-| |----------Wx1----------|', '          |-Wx2-|', '                  |-Rx2-|         |-Rx1-|'],
@@ -75,8 +72,7 @@ export const LINEARIZABILITY_QUESTIONS = askedAbout({ system: raftWith({ clients
     anomaly: 'no: the history with Rx2 and then Rx1 is not linearizable',
   },
 
-  {
-    id: 'stale-value',
+  'stale-value': {
     question:
       'A write of 1 ends, and then a write of 2. A read that begins after both returns 1. Is this history linearizable?',
     figure: ['|-Wx1-|', '        |-Wx2-|', '                |-Rx1-|'],
@@ -96,8 +92,7 @@ export const LINEARIZABILITY_QUESTIONS = askedAbout({ system: raftWith({ clients
     decidedBy: ['S3 → C2: ErrWrongLeader', 'S3 → C2: 1'],
   },
 
-  {
-    id: 'late-reply',
+  'late-reply': {
     question: 'The reply to a read takes long, and says 3 when x has been 4 for a while. Is this history linearizable?',
     figure: ['C1: |-Wx3-|     |-Wx4-|', 'C2:         |-Rx3-------------|'],
     async play(stage) {
@@ -117,8 +112,7 @@ export const LINEARIZABILITY_QUESTIONS = askedAbout({ system: raftWith({ clients
     decidedBy: ['3 (late)', '3 (late)'],
   },
 
-  {
-    id: 'resend-to-new-leader',
+  'resend-to-new-leader': {
     question:
       'The leader executes append(x, a), its reply gets lost, and it crashes. The client sends the request to the next leader. Is “a” appended twice?',
     system: raftWith({ clients: 1 }),
@@ -141,8 +135,7 @@ export const LINEARIZABILITY_QUESTIONS = askedAbout({ system: raftWith({ clients
     decidedBy: ['C1 → S2: append', 'C1 → S2: append'],
   },
 
-  {
-    id: 'twice-in-the-log',
+  'twice-in-the-log': {
     question:
       'A client sends append(x, a) again before the first copy is executed, so the command is in the log twice. Is “a” appended twice?',
     system: raftWith({ clients: 1 }),
@@ -159,8 +152,7 @@ export const LINEARIZABILITY_QUESTIONS = askedAbout({ system: raftWith({ clients
     anomaly: 'yes: x is “aa”',
   },
 
-  {
-    id: 'table-in-snapshot',
+  'table-in-snapshot': {
     question:
       'The reply to append(x, a) gets lost. The servers take snapshots and reboot. Then the client sends the request again. Is “a” appended twice?',
     system: raftWith({ clients: 1, maxRaftState: 1 }),
@@ -183,8 +175,7 @@ export const LINEARIZABILITY_QUESTIONS = askedAbout({ system: raftWith({ clients
     decidedBy: ['C1 → S2: append', 'C1 → S2: append'],
   },
 
-  {
-    id: 'get-without-log',
+  'get-without-log': {
     question:
       'What if the leader answered a get at once, from its own table? S1 is cut off with x = 1. S2 is elected, and confirms put(x, 2). Then C2 asks S1.',
     whatIf: true,
@@ -206,4 +197,4 @@ export const LINEARIZABILITY_QUESTIONS = askedAbout({ system: raftWith({ clients
     anomaly: 'C2 reads the stale x = 1',
     decidedBy: ['C2 → S1: get x', 'S1 → C2: 1'],
   },
-]);
+});

@@ -30,9 +30,8 @@ const DIVERGED_LOGS = { S1: endingIn(5), S2: endingIn(6), S3: endingIn(6) };
 
 const ON_FIGURE_7 = onLogs(FIGURE_7, { term: 8 });
 
-export const LOG_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMillisecond }, [
-  {
-    id: 'roll-back',
+export const LOG_QUESTIONS = askedAbout(raftWith({}), oneMillisecond, {
+  'roll-back': {
     question:
       'The logs show the term of each entry. S3 is elected for term 6, and appends an entry. What does the log of S2 hold afterwards?',
     ...onLogs(LOGS_BEFORE_TERM_6),
@@ -50,8 +49,7 @@ export const LOG_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMil
     decidedBy: ['S2 → S3: refused', '⇒ log 3 3 4 6'],
   },
 
-  {
-    id: 'longest-log',
+  'longest-log': {
     question:
       'Why not elect the server with the longest log? The entry of term 8 is on a majority, and may be committed. S1, whose log is longer but lacks that entry, starts an election.',
     whatIf: true,
@@ -71,8 +69,7 @@ export const LOG_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMil
     decidedBy: ['S2 → S1: no vote', 'S2 → S1: vote'],
   },
 
-  {
-    id: 'next-term',
+  'next-term': {
     question:
       'S1 was elected for terms 6 and 7, but replicated no entry from those terms. It crashes, and S2 and S3 reboot with logs that end in term 5. For which term is S2 elected?',
     ...onLogs(LOGS_AFTER_TERM_7, { term: 7 }),
@@ -92,8 +89,7 @@ export const LOG_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMil
     decidedBy: ['S2: term 8', 'S2: term 6'],
   },
 
-  {
-    id: 'same-last-term',
+  'same-last-term': {
     question:
       'All logs end in term 1, and entry 2 is committed. S1 is down. Can S3, which lacks that entry, be elected?',
     ...onLogs(LOGS_OF_TERM_1),
@@ -113,8 +109,7 @@ export const LOG_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMil
     decidedBy: ['S2 → S3: no vote', 'S2 → S3: vote'],
   },
 
-  {
-    id: 'figure-7',
+  'figure-7': {
     question:
       'Figure 7 of the Raft paper: the leader L is dead, and a candidate needs four of seven votes. Which servers could be elected?',
     ...ON_FIGURE_7,
@@ -145,8 +140,7 @@ export const LOG_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMil
     decidedBy: ['b loses', 'b wins'],
   },
 
-  {
-    id: 'no-veto',
+  'no-veto': {
     question:
       'Figure 7 of the Raft paper: the leader is dead, and server (a) starts an election. The log of (d) has a higher last term, and its rejection arrives first. Can (d) keep (a) from winning?',
     ...ON_FIGURE_7,
@@ -167,8 +161,7 @@ export const LOG_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMil
     decidedBy: ['⇒ LEADER', 'd → a: no vote'],
   },
 
-  {
-    id: 'figure-8',
+  'figure-8': {
     question:
       'Figure 8: S1 leads term 4, and replicates its old entry from term 2 to S3. What if it committed the entry now, since a majority has it? Then S1 crashes, and S5 starts an election.',
     whatIf: true,
@@ -193,8 +186,7 @@ export const LOG_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMil
     decidedBy: ['S1 → S3: AppendEntries', 'S1: executed 1 2'],
   },
 
-  {
-    id: 'own-term-commits',
+  'own-term-commits': {
     question:
       'Figure 8: S1 leads term 4, and gets its entry of term 2 and a new one of term 4 onto S2 and S3. Then it crashes. Can S5 still overwrite the entry of term 2?',
     ...onLogs(FIGURE_8),
@@ -217,8 +209,7 @@ export const LOG_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMil
     decidedBy: ['S2 → S5: no vote', 'S2 → S5: vote'],
   },
 
-  {
-    id: 'fast-backup',
+  'fast-backup': {
     question:
       'S2 is elected. S1 has ten entries of term 5 that must be overwritten. With the fast backup of the lecture, how many AppendEntries does S1 reject?',
     ...onLogs(DIVERGED_LOGS),
@@ -238,4 +229,4 @@ export const LOG_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMil
     anomaly: 'S1 refuses 10 of them',
     decidedBy: ['S2 → S1: AppendEntries', 'AppendEntries [6] at 11'],
   },
-]);
+});

@@ -18,9 +18,8 @@ async function readAfterReboot(stage: Stage): Promise<string> {
   return x === '1' ? 'yes: C1 reads x = 1' : `no: C1 reads ${x || 'nothing'}`;
 }
 
-export const PERSISTENCE_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMillisecond }, [
-  {
-    id: 'forget-log',
+export const PERSISTENCE_QUESTIONS = askedAbout(raftWith({}), oneMillisecond, {
+  'forget-log': {
     question:
       'What if a follower forgot its log in a crash? S1 and S2 commit an entry that S3 lacks. S2 reboots, S1 dies, and S3 starts an election.',
     whatIf: true,
@@ -44,8 +43,7 @@ export const PERSISTENCE_QUESTIONS = askedAbout({ system: raftWith({}), topology
     decidedBy: ['S2 → S3: no vote', 'S2 → S3: vote'],
   },
 
-  {
-    id: 'forget-vote',
+  'forget-vote': {
     question:
       'What if a server forgot votedFor in a crash? S2 votes for S1 and reboots. Then S3 asks for its vote in the same term.',
     whatIf: true,
@@ -68,8 +66,7 @@ export const PERSISTENCE_QUESTIONS = askedAbout({ system: raftWith({}), topology
     decidedBy: ['S2 → S3: no vote', 'S2 → S3: vote'],
   },
 
-  {
-    id: 'forget-term',
+  'forget-term': {
     question:
       'What if a server forgot currentTerm in a crash? S2 helps to elect S3 for term 2, and reboots. Then S1, the leader of term 1, sends it an entry.',
     whatIf: true,
@@ -92,8 +89,7 @@ export const PERSISTENCE_QUESTIONS = askedAbout({ system: raftWith({}), topology
     decidedBy: ['S2 → S1: refused', 'S2: term 0'],
   },
 
-  {
-    id: 'forget-commit-index',
+  'forget-commit-index': {
     question:
       'commitIndex is not saved. S1 reboots with two entries in its log, of which only the first was committed. Is it a problem that S1 has forgotten this?',
     async play(stage) {
@@ -122,8 +118,7 @@ export const PERSISTENCE_QUESTIONS = askedAbout({ system: raftWith({}), topology
     decidedBy: ['S2 → S1: heartbeat ⇒ term 2', 'executed 1 1'],
   },
 
-  {
-    id: 'slow-disk',
+  'slow-disk': {
     question:
       'A round trip takes 1 ms. What if the servers had hard disks, which need 10 ms for a write: how many puts per second would one client get?',
     whatIf: true,
@@ -143,8 +138,7 @@ export const PERSISTENCE_QUESTIONS = askedAbout({ system: raftWith({}), topology
     anomaly: 'about 45 puts per second',
   },
 
-  {
-    id: 'replay',
+  replay: {
     question:
       'The key/value table is only in memory. After put(x, 1), all servers lose power and reboot. Is x still there?',
     system: raftWith({ clients: 1 }),
@@ -156,8 +150,7 @@ export const PERSISTENCE_QUESTIONS = askedAbout({ system: raftWith({}), topology
     anomaly: 'no: C1 reads nothing',
   },
 
-  {
-    id: 'log-grows',
+  'log-grows': {
     question: 'A client puts the same key 100 times. Does a server have to keep all 100 entries?',
     system: raftWith({ clients: 1, maxRaftState: 500 }),
     async play(stage) {
@@ -173,8 +166,7 @@ export const PERSISTENCE_QUESTIONS = askedAbout({ system: raftWith({}), topology
     anomaly: 'yes: it keeps 100 entries',
   },
 
-  {
-    id: 'snapshot-restart',
+  'snapshot-restart': {
     question:
       'The servers have taken snapshots, and have discarded put(x, 1) from their logs. All of them reboot. Is x still there?',
     system: raftWith({ clients: 1, maxRaftState: 1 }),
@@ -186,8 +178,7 @@ export const PERSISTENCE_QUESTIONS = askedAbout({ system: raftWith({}), topology
     anomaly: 'no: C1 reads nothing',
   },
 
-  {
-    id: 'install-snapshot',
+  'install-snapshot': {
     question: 'S3 was down, and the leader has discarded the entries that S3 lacks. Can S3 ever catch up?',
     system: raftWith({ clients: 1, maxRaftState: 1 }),
     async play(stage) {
@@ -208,4 +199,4 @@ export const PERSISTENCE_QUESTIONS = askedAbout({ system: raftWith({}), topology
     anomaly: 'no: it stays empty',
     decidedBy: ['InstallSnapshot', 'S3 → S1: refused'],
   },
-]);
+});

@@ -38,9 +38,8 @@ function workersOf({ system }: Stage): SimNode[] {
   return system.servers.slice(0, -1);
 }
 
-export const RAY_QUESTIONS = askedAbout({ system: ray, topology: rack }, [
-  {
-    id: 'by-reference',
+export const RAY_QUESTIONS = askedAbout(ray, rack, {
+  'by-reference': {
     question:
       'The driver calls x = load(), y = double(x) and length(y), on three workers. Does the data pass through the driver?',
     async play(stage) {
@@ -64,8 +63,7 @@ export const RAY_QUESTIONS = askedAbout({ system: ray, topology: rack }, [
     decidedBy: ['double(object at W1)', 'double(1000 bytes)'],
   },
 
-  {
-    id: 'reclaim',
+  reclaim: {
     question: 'A program has made two large objects on two workers, and ends. How many objects are left in the stores?',
     async play(stage) {
       await drive(stage, 'pipeline');
@@ -80,8 +78,7 @@ export const RAY_QUESTIONS = askedAbout({ system: ray, topology: rack }, [
     decidedBy: ['free', 'still needed?'],
   },
 
-  {
-    id: 'borrower',
+  borrower: {
     question:
       'The driver lends x to a task on W2, and deletes its own reference. The task passes x on to W3, and returns. W3 reads x later. Is x still there?',
     async play(stage) {
@@ -102,8 +99,7 @@ export const RAY_QUESTIONS = askedAbout({ system: ray, topology: rack }, [
     decidedBy: ['tell me when the loan ends', 'driver → W1: free'],
   },
 
-  {
-    id: 'lineage',
+  lineage: {
     question:
       'The driver has called x = load() and y = double(x), and has deleted x. W2 crashes with the only copy of y. Can the driver still use y?',
     async play(stage) {
@@ -123,8 +119,7 @@ export const RAY_QUESTIONS = askedAbout({ system: ray, topology: rack }, [
     decidedBy: ['double(object at W1)', 'driver → W3: lost'],
   },
 
-  {
-    id: 'owner-dies',
+  'owner-dies': {
     question:
       'The driver calls a task on W1. That task owns x, and lends it to W3. W1 crashes with the only record of x. Does the driver get its result?',
     async play(stage) {
@@ -140,8 +135,7 @@ export const RAY_QUESTIONS = askedAbout({ system: ray, topology: rack }, [
     decidedBy: ['driver → W2: own()', 'W1: crashes'],
   },
 
-  {
-    id: 'orphan',
+  orphan: {
     question: 'W2 stores an object. Its owner W1 crashes, and can never say that it is free. Does the object stay?',
     async play(stage) {
       stage.leaveOut(/^(fetch|where|object|lengthLater)|bytes$/);
@@ -157,8 +151,7 @@ export const RAY_QUESTIONS = askedAbout({ system: ray, topology: rack }, [
     decidedBy: ['stores 0', 'still needed? (lost)'],
   },
 
-  {
-    id: 'actor',
+  actor: {
     question: 'An actor on W1 has counted to 2. W1 crashes. What does the next increment return?',
     async play(stage) {
       const count = await drive(stage, 'countToThree', [1]);
@@ -174,4 +167,4 @@ export const RAY_QUESTIONS = askedAbout({ system: ray, topology: rack }, [
     anomaly: 'an error',
     decidedBy: ['driver → W2: counter()', 'W1: crashes'],
   },
-]);
+});

@@ -52,9 +52,8 @@ async function lateRequest(stage: Stage): Promise<string> {
   return `x = ${(await stage.read(reader, 'x')).x}`;
 }
 
-export const THREAD_QUESTIONS = askedAbout({ system: crawler, topology: threeRegions }, [
-  {
-    id: 'go-in-front',
+export const THREAD_QUESTIONS = askedAbout(crawler, threeRegions, {
+  'go-in-front': {
     question:
       'The serial crawler fetches one page after the other. What if we just put a “go” in front of its recursive call?',
     whatIf: true,
@@ -70,8 +69,7 @@ export const THREAD_QUESTIONS = askedAbout({ system: crawler, topology: threeReg
     decidedBy: ['fetch 1/news', 'serial(0/home) → done'],
   },
 
-  {
-    id: 'no-lock',
+  'no-lock': {
     question:
       'A page has two links to another one, so two threads ask at the same moment whether that one has been fetched. What if we leave out Lock() and Unlock()?',
     whatIf: true,
@@ -90,8 +88,7 @@ export const THREAD_QUESTIONS = askedAbout({ system: crawler, topology: threeReg
     anomaly: 'a page is fetched twice',
   },
 
-  {
-    id: 'at-the-same-time',
+  'at-the-same-time': {
     question:
       'A fetch takes 60 to 80 ms. The home page links to three other pages, and these to four more. How long does the crawler with a thread for each link take?',
     async play(stage) {
@@ -105,8 +102,7 @@ export const THREAD_QUESTIONS = askedAbout({ system: crawler, topology: threeReg
     anomaly: 'it takes 0.6 seconds',
   },
 
-  {
-    id: 'how-many-threads',
+  'how-many-threads': {
     question:
       'The crawler starts a thread for each link. The home page links to three other pages, and these to four more. All fetches take about equally long. How many are in flight at the busiest moment?',
     async play(stage) {
@@ -129,8 +125,7 @@ export const THREAD_QUESTIONS = askedAbout({ system: crawler, topology: threeReg
     anomaly: '1 at once',
   },
 
-  {
-    id: 'last-worker',
+  'last-worker': {
     question:
       'The coordinator of the channel crawler receives links from a channel that nobody closes. Does it ever notice that it is done?',
     async play(stage) {
@@ -145,8 +140,7 @@ export const THREAD_QUESTIONS = askedAbout({ system: crawler, topology: threeReg
     anomaly: 'no: it waits forever',
   },
 
-  {
-    id: 'first-send',
+  'first-send': {
     question:
       'The channel crawler starts a thread that only sends the first URL into the channel. What if the coordinator sent that URL itself?',
     whatIf: true,
@@ -160,11 +154,10 @@ export const THREAD_QUESTIONS = askedAbout({ system: crawler, topology: threeReg
     patches: inFile('crawler/crawler.ts', { find: 'void links.send([url]);', replace: 'await links.send([url]);' }),
     anomaly: 'it waits forever',
   },
-]);
+});
 
-export const RPC_QUESTIONS = askedAbout({ system: atMostOnce, topology: rack }, [
-  {
-    id: 'late-put',
+export const RPC_QUESTIONS = askedAbout(atMostOnce, rack, {
+  'late-put': {
     question:
       'With best-effort RPC, a client executes Put("x", 10) and then Put("x", 20), and both succeed. The first one was sent twice, and its original arrives last. What is x?',
     whatIf: true,
@@ -177,8 +170,7 @@ export const RPC_QUESTIONS = askedAbout({ system: atMostOnce, topology: rack }, 
     decidedBy: ['ignored', 'Put x = 10 (late)'],
   },
 
-  {
-    id: 'harmless-repeat',
+  'harmless-repeat': {
     question:
       'With best-effort RPC, the reply to Put("x", 10) gets lost, and the server executes the put a second time. There is no other write of x. Is best effort good enough here?',
     system: bestEffort,
@@ -203,8 +195,7 @@ export const RPC_QUESTIONS = askedAbout({ system: atMostOnce, topology: rack }, 
     decidedBy: [/Put x = 10$/, '⇒ x = 20'],
   },
 
-  {
-    id: 'lost-reply',
+  'lost-reply': {
     question:
       'The server has appended a record, but its reply gets lost, and the client sends the request again. How many records are there?',
     async play(stage) {
@@ -222,8 +213,7 @@ export const RPC_QUESTIONS = askedAbout({ system: atMostOnce, topology: rack }, 
     decidedBy: [/Append list = record, XID 1$/, '⇒ list = record, record'],
   },
 
-  {
-    id: 'same-xid',
+  'same-xid': {
     question: 'Two clients each send a put. What if both use the same XID?',
     whatIf: true,
     async play(stage) {
@@ -242,8 +232,7 @@ export const RPC_QUESTIONS = askedAbout({ system: atMostOnce, topology: rack }, 
     decidedBy: ['C2 → server: Put', 'C2 → server: Put'],
   },
 
-  {
-    id: 'table-size',
+  'table-size': {
     question:
       'A client has made a hundred requests. How many results does the server keep in case a duplicate arrives?',
     async play(stage) {
@@ -260,8 +249,7 @@ export const RPC_QUESTIONS = askedAbout({ system: atMostOnce, topology: rack }, 
     anomaly: 'it keeps 100 of the 100 results',
   },
 
-  {
-    id: 'when-to-forget',
+  'when-to-forget': {
     question:
       'The client says that it has the result of Put("x", 10), so the server discards it, and executes Put("x", 20). Then an old copy of the first request arrives. Is x = 10 again?',
     async play(stage) {
@@ -274,8 +262,7 @@ export const RPC_QUESTIONS = askedAbout({ system: atMostOnce, topology: rack }, 
     decidedBy: ['ignored', '(late) ⇒ x = 10'],
   },
 
-  {
-    id: 'while-it-runs',
+  'while-it-runs': {
     question:
       'The handler of an append takes a second. The client times out, and retries while the server has no result yet. How many records are there in the end?',
     system: slowServer,
@@ -292,8 +279,7 @@ export const RPC_QUESTIONS = askedAbout({ system: atMostOnce, topology: rack }, 
     decidedBy: ['server: list = record', 'server: list = record, record'],
   },
 
-  {
-    id: 'server-restarts',
+  'server-restarts': {
     question:
       'The server has appended a record to its disk, and crashes before it could reply. The client asks the restarted server again. How many records are there?',
     async play(stage) {
@@ -316,8 +302,7 @@ export const RPC_QUESTIONS = askedAbout({ system: atMostOnce, topology: rack }, 
     decidedBy: [/Append list = record, XID 1$/, '⇒ list = record, record'],
   },
 
-  {
-    id: 'table-in-snapshot',
+  'table-in-snapshot': {
     question:
       'The reply to an append gets lost. The server replaces its log by a snapshot, and restarts. Then the client sends the append again. How many records are there?',
     async play(stage) {
@@ -341,4 +326,4 @@ export const RPC_QUESTIONS = askedAbout({ system: atMostOnce, topology: rack }, 
     anomaly: '2 records',
     decidedBy: [/Append list = record, XID 1$/, '⇒ list = record, record'],
   },
-]);
+});

@@ -76,9 +76,8 @@ async function audit(stage: Stage, reader: SimNode): Promise<string> {
 const SLOW_MS = 200;
 const CLOCK_BEHIND_MS = 10_000;
 
-export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRegions }, [
-  {
-    id: 'write-skew',
+export const SPANNER_QUESTIONS = askedAbout(spanner, threeRegions, {
+  'write-skew': {
     question:
       'Two doctors are on call, x and y. In one transaction, each checks whether the other is on call, and if so goes home. Both do it at the same time. Who is left?',
     async play(stage) {
@@ -106,8 +105,7 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
     decidedBy: ['its holder is wounded', 'vote yes'],
   },
 
-  {
-    id: 'lost-read-locks',
+  'lost-read-locks': {
     question:
       'x is 0, and T1 has read it, to add 1. The leader with the read lock crashes, and T2 does x = x + 1 at the next leader. Now T1 wants to commit. How many commit, and what is x?',
     async play(stage) {
@@ -128,8 +126,7 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
     decidedBy: ['has no read lock', 'has no read lock'],
   },
 
-  {
-    id: 'coordinator-crashes',
+  'coordinator-crashes': {
     question:
       'The coordinator tells the client that x = 1 and y = 1 are committed, and crashes before it can tell the group of y. Is half of the transaction lost?',
     async play(stage) {
@@ -165,8 +162,7 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
     decidedBy: [/y’s group: commit @\d+$/, 'y’s group: abort'],
   },
 
-  {
-    id: 'reads-without-locks',
+  'reads-without-locks': {
     question:
       'A transaction has read x, and its user thinks about what to write. Meanwhile somebody on another continent only reads x. How long does that take?',
     async play(stage) {
@@ -192,8 +188,7 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
     decidedBy: ['read x @', 'lock and read x'],
   },
 
-  {
-    id: 'snapshot',
+  snapshot: {
     question:
       'What if read-only transactions just read the latest committed values? A reader asks for x and y. Its request for y is slow, and meanwhile a transfer moves 1 from x to y.',
     whatIf: true,
@@ -212,8 +207,7 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
     decidedBy: ['answers y', 'answers y'],
   },
 
-  {
-    id: 'stale-replica',
+  'stale-replica': {
     question:
       'A reader’s local Spanner replica was not in the Paxos majority, and has not seen the last write. What does the reader get?',
     async play(stage) {
@@ -241,8 +235,7 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
     decidedBy: ['the read waits', 'though safe time'],
   },
 
-  {
-    id: 'prepared',
+  prepared: {
     question:
       'A replica has seen all writes up to a reader’s timestamp, but a transfer between x and y is prepared and not yet decided. What if the replica answered at once?',
     whatIf: true,
@@ -259,8 +252,7 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
     decidedBy: ['the read waits', 'though a write'],
   },
 
-  {
-    id: 'commit-timestamp',
+  'commit-timestamp': {
     question:
       'A transfer from x to y writes two groups, and each proposes a timestamp when it prepares. Between the two, somebody reads x and y. What if the transfer got the lower timestamp?',
     whatIf: true,
@@ -283,8 +275,7 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
     decidedBy: ['commits @', 'commits @'],
   },
 
-  {
-    id: 'start-rule',
+  'start-rule': {
     question:
       'What if a read-only transaction took TT.now().earliest as its timestamp, and not latest? It begins just after a write has committed.',
     whatIf: true,
@@ -298,8 +289,7 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
     decidedBy: ['read x @', 'read x @'],
   },
 
-  {
-    id: 'commit-wait',
+  'commit-wait': {
     question:
       'A client is told that its write has committed. Then another client, whose clock is a little slow, begins to read. Does it see the write?',
     // Without promises ahead of the clock, the timestamp is TT.now().latest, as in the lecture.
@@ -314,8 +304,7 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
     decidedBy: ['commit wait of', 'commit wait of'],
   },
 
-  {
-    id: 'seen-too-early',
+  'seen-too-early': {
     question:
       'A replica has a new value whose timestamp is a few milliseconds in the future. A reader with a fast clock asks for it, and then one with a slow clock. Can the first see the new value, and the second the old?',
     async play(stage) {
@@ -340,8 +329,7 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
     decidedBy: ['has waited until', 'though TT.now()'],
   },
 
-  {
-    id: 'slow-leader-clock',
+  'slow-leader-clock': {
     question:
       'x = 1 is committed, and its leader crashes. The clock of the next leader is ten seconds slow. It writes x = 2. What is x when both timestamps have long passed?',
     async play(stage) {
@@ -366,8 +354,7 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
     decidedBy: [/commits @\d+; TT.now.. = .-/, /commits @\d+; TT.now.. = .-/],
   },
 
-  {
-    id: 'clock-interval',
+  'clock-interval': {
     question:
       'In one rack, with clocks that are accurate to 1 ms, a Spanner write takes 2 ms. What if Google had no GPS and atomic clocks, so that a clock may be wrong by 100 ms?',
     whatIf: true,
@@ -392,4 +379,4 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
     anomaly: 'a write takes 200 ms',
     decidedBy: ['commit wait of', 'commit wait of'],
   },
-]);
+});

@@ -4,9 +4,8 @@ import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { askedAbout, inFile } from '../question.ts';
 import { counted, driverOf, LINES, linksIn, pointsIn, run, tasksOf } from './cluster.ts';
 
-export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter }, [
-  {
-    id: 'page-rank',
+export const SPARK_QUESTIONS = askedAbout(spark, datacenter, {
+  'page-rank': {
     question:
       'u1 links to u1 and u3, u2 links to u2 and u3, and u3 links to u1. Which page has the highest rank after ten iterations?',
     async play(stage) {
@@ -25,8 +24,7 @@ export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter 
     anomaly: 'u2 has rank: 1',
   },
 
-  {
-    id: 'lazy',
+  lazy: {
     question:
       'A program makes an RDD from a text, maps it, and reduces it by key. It does not call collect(). How much have the workers done?',
     async play(stage) {
@@ -45,8 +43,7 @@ export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter 
     anomaly: 'they have run 28 tasks',
   },
 
-  {
-    id: 'barrier',
+  barrier: {
     question:
       'A job counts 64 words. Some upstream tasks of its shuffle are done, others are not. What if the downstream tasks began with what is there?',
     whatIf: true,
@@ -70,8 +67,7 @@ export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter 
     decidedBy: ['shuffle partition 3', 'not there'],
   },
 
-  {
-    id: 'two-shuffles',
+  'two-shuffles': {
     question:
       'PageRank joins links and ranks, and then reduces by key. With controlled partitioning, links and ranks are partitioned in the same way. How many shuffles does an iteration take then (Figure 10)?',
     async play(stage) {
@@ -93,8 +89,7 @@ export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter 
     anomaly: '2 in each iteration',
   },
 
-  {
-    id: 'first-iteration',
+  'first-iteration': {
     question:
       'Logistic regression has its points in GFS, and uses them in every iteration. Does the first iteration take as long as later ones (Figure 7)?',
     async play(stage) {
@@ -112,8 +107,7 @@ export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter 
     anomaly: 'yes: all take equally long',
   },
 
-  {
-    id: 'later-iterations',
+  'later-iterations': {
     question:
       'In logistic regression, MapReduce reads the points from GFS in every iteration. How much faster are Spark’s iterations after the first? The paper’s Figure 7 shows 20 times, for far more points.',
     async play(stage) {
@@ -132,8 +126,7 @@ export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter 
     anomaly: '2 times as fast',
   },
 
-  {
-    id: 'rank-in-map-reduce',
+  'rank-in-map-reduce': {
     question:
       'PageRank takes ten iterations. How much faster is Spark than a series of MapReduce jobs? The paper’s Figure 10 has 2 to 3 times, but our five links leave almost nothing to shuffle.',
     async play(stage) {
@@ -153,8 +146,7 @@ export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter 
     anomaly: 'not faster',
   },
 
-  {
-    id: 'lost-partitions',
+  'lost-partitions': {
     question:
       'Four workers have eight partitions of cached points. One crashes. How many partitions are read from GFS again?',
     async play(stage) {
@@ -185,8 +177,7 @@ export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter 
     anomaly: '6 of 8 partitions',
   },
 
-  {
-    id: 'checkpoint',
+  checkpoint: {
     question:
       'A worker crashes late in PageRank, whose every iteration needs records of all partitions. The ranks have a checkpoint every tenth iteration. Must the other workers start over?',
     async play(stage) {
@@ -210,8 +201,7 @@ export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter 
     anomaly: 'yes, from the start',
   },
 
-  {
-    id: 'empty-worker',
+  'empty-worker': {
     question:
       'A job counts 64 words. A worker crashes after its upstream tasks, and is back at once, with an empty memory. Are its words missing in the result?',
     async play(stage) {
@@ -229,8 +219,7 @@ export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter 
     decidedBy: ['input is lost', 'not there'],
   },
 
-  {
-    id: 'new-keys',
+  'new-keys': {
     question:
       'Pages 1 to 7 form a chain. In each of three steps, map() sends the lowest number that a page knows to the next page, by changing the record’s key. So page 7 should learn the number 4. What if Spark left out the shuffle after that map()?',
     whatIf: true,
@@ -244,8 +233,7 @@ export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter 
     anomaly: 'page 7 hears of 6',
   },
 
-  {
-    id: 'task-twice',
+  'task-twice': {
     question: 'A job counts 64 words, and every task reaches its worker twice. Are words counted twice?',
     async play(stage) {
       const workers = stage.running('worker');
@@ -259,8 +247,7 @@ export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter 
     anomaly: 'yes: the job counts 128 of 64 words',
   },
 
-  {
-    id: 'new-labels',
+  'new-labels': {
     question:
       'Pages 1 to 7 form a chain, labelled 1 to 7. Three times, a loop makes a new RDD that gives each page the lower of its own label and that of the page before. The links are cached. What are the labels in the end?',
     async play(stage) {
@@ -272,4 +259,4 @@ export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter 
     plantedBug: 'SP04',
     anomaly: 'the labels are 2 3 4 5 6 7',
   },
-]);
+});

@@ -36,9 +36,8 @@ async function hideUpdate(stage: Stage): Promise<string> {
   return found.includes('refuses') ? `yes, ${found}` : `no: C gets ${found}`;
 }
 
-export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: threeRegions }, [
-  {
-    id: 'hidden-change',
+export const SUNDR_QUESTIONS = askedAbout(programmers, threeRegions, {
+  'hidden-change': {
     question:
       'The file system is a log of signed operations. A adds passwords to login.c, then B adds remote login to net.c. The server shows C only B’s change. Does C notice?',
     system: strawman,
@@ -49,8 +48,7 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
     decidedBy: ['refused', '→ login.c ='],
   },
 
-  {
-    id: 'missing-file',
+  'missing-file': {
     question:
       'The file system is a log of signed operations. A has created login.c, and then B net.c. Can the server tell C that login.c does not exist?',
     system: strawman,
@@ -66,8 +64,7 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
     decidedBy: ['refused', '→ login.c = nothing'],
   },
 
-  {
-    id: 'forged-entry',
+  'forged-entry': {
     question:
       'The file system is a log of signed operations. Can the server add an entry by which A has put a back door into login.c?',
     system: strawman,
@@ -88,8 +85,7 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
     decidedBy: ['refused', '→ login.c = a back door'],
   },
 
-  {
-    id: 'fetch-is-logged',
+  'fetch-is-logged': {
     question:
       'A adds passwords to login.c, then B adds remote login to net.c. The server shows C the old log for login.c, and the whole log for net.c. What if C did not log its fetches?',
     whatIf: true,
@@ -114,8 +110,7 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
     decidedBy: ['C → server: signed: fetch', '→ net.c = remote login'],
   },
 
-  {
-    id: 'others-wait',
+  'others-wait': {
     question: 'B and C each add a file at the same moment, at an honest server. Does A find both files?',
     async play(stage) {
       const { A, B, C } = await begin(stage);
@@ -134,8 +129,7 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
     decidedBy: ['C: signed A1 B2 C2', 'C: signed A1 B1 C2'],
   },
 
-  {
-    id: 'log-grows',
+  'log-grows': {
     question:
       'In SUNDR with version structures, user A has changed one file forty times. How many bytes are sent for the next change, compared with the fourth?',
     async play(stage) {
@@ -152,8 +146,7 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
     anomaly: '10 times as much',
   },
 
-  {
-    id: 'mixed-files',
+  'mixed-files': {
     question:
       'A has added passwords to login.c, and the server shows C the newest version structures. Can it still give C the old block of login.c?',
     async play(stage) {
@@ -175,8 +168,7 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
     decidedBy: ['refused', '→ login.c = no passwords'],
   },
 
-  {
-    id: 'vectors',
+  vectors: {
     question:
       'In SUNDR, user A changes a file, B fetches it twice, and A fetches it. Which version vector does each operation get?',
     async play(stage) {
@@ -199,8 +191,7 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
     decidedBy: ['B: signed A1 B1', 'B: read login.c →'],
   },
 
-  {
-    id: 'hidden-version',
+  'hidden-version': {
     question:
       'A adds passwords to login.c, then B adds remote login to net.c. The server shows C the new version structure of B, and the old one of A. Does C notice?',
     play: hideUpdate,
@@ -212,8 +203,7 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
     decidedBy: ['refused', 'C: signed A1 B2 C2'],
   },
 
-  {
-    id: 'old-state',
+  'old-state': {
     question:
       'User C has seen A’s change to login.c. Can a SUNDR server show C the state before that change, unnoticed?',
     async play(stage) {
@@ -231,8 +221,7 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
     decidedBy: ['refused', 'C: signed A1 B1 C2'],
   },
 
-  {
-    id: 'client-restarts',
+  'client-restarts': {
     question:
       'C has seen A’s passwords in login.c. Then C’s laptop restarts. Can the server go back to the state before the passwords?',
     async play(stage) {
@@ -257,8 +246,7 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
     decidedBy: ['refused', 'C: gone: signed'],
   },
 
-  {
-    id: 'join',
+  join: {
     question:
       'A SUNDR server has forked user C: it has hidden A’s and B’s changes, and C has kept working. Can the server show C the changes now, and cover up the fork?',
     async play(stage) {
@@ -276,8 +264,7 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
     decidedBy: ['refused', 'C: signed A2 B2 C3'],
   },
 
-  {
-    id: 'timestamp-box',
+  'timestamp-box': {
     question:
       'A SUNDR server hides all new changes of others from user C forever, but answers all of C’s requests. How can C notice?',
     system: withTimestampBox,
@@ -299,8 +286,7 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
     decidedBy: ['read time →', 'read time →'],
   },
 
-  {
-    id: 'permissions',
+  permissions: {
     question:
       'Only A may change login.c. C has a modified client, which changes it nevertheless. Does B see the change?',
     system: modifiedClient,
@@ -319,4 +305,4 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
     }),
     anomaly: 'yes: B reads C’s text',
   },
-]);
+});

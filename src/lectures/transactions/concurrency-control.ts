@@ -4,9 +4,8 @@ import { ManualTransaction } from '../manual-transaction.ts';
 import { askedAbout, inFile } from '../question.ts';
 import { audit, BANK, inWords, openAccounts, SETTLED_MS, TRANSFER, untilPrepared } from './cast.ts';
 
-export const CONCURRENCY_CONTROL_QUESTIONS = askedAbout({ system: twoPhaseCommit, topology: datacenter }, [
-  {
-    id: 'between-gets',
+export const CONCURRENCY_CONTROL_QUESTIONS = askedAbout(twoPhaseCommit, datacenter, {
+  'between-gets': {
     question: `${BANK} T1 tries to run entirely between T2’s get(x) and get(y). What does T2 print?`,
     async play(stage) {
       const { one, two } = await openAccounts(stage);
@@ -25,8 +24,7 @@ export const CONCURRENCY_CONTROL_QUESTIONS = askedAbout({ system: twoPhaseCommit
     decidedBy: ['T2’s TC → A: get x', 'put x = 11'],
   },
 
-  {
-    id: 'half-told',
+  'half-told': {
     question: `${BANK} A has committed, but the COMMIT to B is still on its way. T2 reads x and y. What does it print?`,
     async play(stage) {
       const { b, tc, one, two } = await openAccounts(stage);
@@ -46,8 +44,7 @@ export const CONCURRENCY_CONTROL_QUESTIONS = askedAbout({ system: twoPhaseCommit
     decidedBy: ['COMMIT ⇒ y = 9', 'T2’s TC → B: get y'],
   },
 
-  {
-    id: 'voluntary-abort',
+  'voluntary-abort': {
     question:
       'x is 10. T1 has added 1 to x, and then finds that the account to take it from does not exist. It aborts. What is x?',
     async play(stage) {
@@ -63,8 +60,7 @@ export const CONCURRENCY_CONTROL_QUESTIONS = askedAbout({ system: twoPhaseCommit
     decidedBy: ['put x = 11', 'put x = 11'],
   },
 
-  {
-    id: 'deadlock',
+  deadlock: {
     question: 'T1 has used x and wants y. T2 has used y and wants x. How does it end?',
     async play(stage) {
       const { one, two } = await openAccounts(stage);
@@ -87,8 +83,7 @@ export const CONCURRENCY_CONTROL_QUESTIONS = askedAbout({ system: twoPhaseCommit
     decidedBy: ['T2’s TC → B: ABORT', 'T2’s TC → A: get x'],
   },
 
-  {
-    id: 'forbidden',
+  forbidden: {
     question:
       'T1 gets x. T2 gets x and puts 2. Then T1 puts 1. The outcome, x = 1, is that of T2 before T1, so it would be right. Does two-phase locking let it happen?',
     async play(stage) {
@@ -118,8 +113,7 @@ export const CONCURRENCY_CONTROL_QUESTIONS = askedAbout({ system: twoPhaseCommit
     decidedBy: [/^TC → A: get x/, 'T2’s TC → A: put x = 2'],
   },
 
-  {
-    id: 'simple-locking',
+  'simple-locking': {
     question:
       'T1 works on y for a long time, and then needs x. T2 only needs x. Simple locking would lock both records before T1 uses any. Does T2 have to wait with two-phase locking, too?',
     async play(stage) {
@@ -137,4 +131,4 @@ export const CONCURRENCY_CONTROL_QUESTIONS = askedAbout({ system: twoPhaseCommit
     anomaly: 'yes: T2 waits until T1 has ended',
     decidedBy: ['T2’s TC → A: get x', /^TC → A: get x/],
   },
-]);
+});

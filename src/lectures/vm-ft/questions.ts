@@ -35,9 +35,8 @@ interface Submission {
 
 const lateOrInTime = (submission: Submission | undefined) => (submission?.isLate ? 'late' : 'in time');
 
-export const VM_FT_QUESTIONS = askedAbout({ system: vmFt, topology: rack }, [
-  {
-    id: 'midnight',
+export const VM_FT_QUESTIONS = askedAbout(vmFt, rack, {
+  midnight: {
     question:
       'Under VMware FT, homework arrives just before the deadline’s timer goes off, and the primary says “in time”. The backup gets the log entry a little later. Then the primary crashes. What does the course staff see?',
     system: submissionServer,
@@ -64,8 +63,7 @@ export const VM_FT_QUESTIONS = askedAbout({ system: vmFt, topology: rack }, [
     decidedBy: ['log: timer', 'backup: after midnight'],
   },
 
-  {
-    id: 'pending-timer',
+  'pending-timer': {
     question:
       'The primary crashes before midnight, so its timer never goes off. The backup has ignored its own timer so far. Alyssa hands in her homework after midnight. Is it late?',
     system: submissionServer,
@@ -86,8 +84,7 @@ export const VM_FT_QUESTIONS = askedAbout({ system: vmFt, topology: rack }, [
     decidedBy: ['backup: after midnight', 'Alyssa in time'],
   },
 
-  {
-    id: 'receipt',
+  receipt: {
     question:
       'The guest gives out a receipt with a random number. Both machines execute the same instructions. Does the backup know the same number?',
     system: submissionServer,
@@ -110,8 +107,7 @@ export const VM_FT_QUESTIONS = askedAbout({ system: vmFt, topology: rack }, [
     decidedBy: ['log: packet', 'log: packet'],
   },
 
-  {
-    id: 'output-rule',
+  'output-rule': {
     question:
       'x is 10. A client sets it to 11, but the log entry with its request gets lost, and then the primary crashes. What was the client told, and what does the backup have?',
     async play(stage) {
@@ -131,8 +127,7 @@ export const VM_FT_QUESTIONS = askedAbout({ system: vmFt, topology: rack }, [
     decidedBy: [/log: packet.*lost/, 'primary → C1: output'],
   },
 
-  {
-    id: 'second-output',
+  'second-output': {
     question:
       'The primary has appended a record and crashes just after it has sent the reply, which gets lost. The backup has the record, too, and discarded its reply. The client asks again. How many records are there?',
     async play(stage) {
@@ -152,8 +147,7 @@ export const VM_FT_QUESTIONS = askedAbout({ system: vmFt, topology: rack }, [
     decidedBy: ['C1 → backup: Append', '⇒ list = record, record'],
   },
 
-  {
-    id: 'alone',
+  alone: {
     question: 'The primary waits for the backup before every output. What if the backup crashes?',
     async play(stage) {
       const { backup, one } = machinesOf(stage);
@@ -172,8 +166,7 @@ export const VM_FT_QUESTIONS = askedAbout({ system: vmFt, topology: rack }, [
     decidedBy: ['shared disk → primary: won', /log: packet.*lost/],
   },
 
-  {
-    id: 'split-brain',
+  'split-brain': {
     question:
       'Primary and backup are both alive, but cannot talk to each other, so that each believes that the other is dead. One client reaches only the first, another one only the second. Who is served?',
     async play(stage) {
@@ -193,8 +186,7 @@ export const VM_FT_QUESTIONS = askedAbout({ system: vmFt, topology: rack }, [
     decidedBy: ['lost ⇒ halted', 'backup: live'],
   },
 
-  {
-    id: 'new-backup',
+  'new-backup': {
     question:
       'A client writes x. The primary crashes, the backup goes live, and the first machine comes back as the new backup. Then the second machine crashes. Can the client still read x?',
     async play(stage) {
@@ -219,8 +211,7 @@ export const VM_FT_QUESTIONS = askedAbout({ system: vmFt, topology: rack }, [
     decidedBy: ['first: won', 'lost ⇒ halted'],
   },
 
-  {
-    id: 'waits-again',
+  'waits-again': {
     question:
       'The primary has served alone, without waiting for anybody. Now it has a new backup, whose acknowledgements take 50 ms. Does a reply wait for them?',
     async play(stage) {
@@ -241,4 +232,4 @@ export const VM_FT_QUESTIONS = askedAbout({ system: vmFt, topology: rack }, [
     anomaly: 'no: the client is answered before the acknowledgement',
     decidedBy: ['ack (late)', 'primary → C1: output'],
   },
-]);
+});
