@@ -11,7 +11,7 @@ interface Sources {
 }
 
 /** At least one of them. */
-export type Source = Partial<Sources> & { [Name in keyof Sources]: Pick<Sources, Name> }[keyof Sources];
+type Source = Partial<Sources> & { [Name in keyof Sources]: Pick<Sources, Name> }[keyof Sources];
 
 /**
  * What it costs to break a rule, or to fail under a fault. An `error` costs points, and a `warning` costs them only with
@@ -26,12 +26,11 @@ export type Assignment = 'instructions' | number;
 export type Weights = Readonly<Partial<Record<Assignment | 'pages', Weight>>>;
 
 /** A rule, a fault or an input. */
-export interface Clause {
+export interface Clause extends Partial<Sources> {
   /** It never changes, because reports and run folders have it. */
   id: string;
   /** For students. */
   sentence: string;
-  source: Source;
   weights?: Weights;
   /** They replace `weights` in a short run. */
   inShortRuns?: Weights;
@@ -87,21 +86,22 @@ export class Contract {
   }
 
   /** Unless a fault is an error, a failure of any rule is only a warning if its seed passes without that fault. */
-  fault(fault: Clause): Clause {
-    return this.#add(this.faults, fault);
+  fault(id: string, fault: Omit<Clause, 'id'> & Source): Clause {
+    return this.#add(this.faults, { id, ...fault });
   }
 
-  input(input: Clause): Clause {
-    return this.#add(this.inputs, input);
+  input(id: string, input: Omit<Clause, 'id'> & Source): Clause {
+    return this.#add(this.inputs, { id, ...input });
   }
 
   /** A rule without a name is called by the words of its id. */
-  rule(rule: Omit<Rule, 'name' | 'statement' | 'isOfContract'> & { name?: string }): Rule {
-    const cited = [rule.source.page, rule.source.paper].filter(Boolean).join('; ');
+  rule(id: string, rule: Omit<Rule, 'id' | 'name' | 'statement' | 'isOfContract'> & Source & { name?: string }): Rule {
+    const cited = [rule.page, rule.paper].filter(Boolean).join('; ');
     return this.#add(this.rules, {
       ...(rule.kind === 'performance' && { inShortRuns: { ...LIMITS_IN_SHORT_RUNS, ...rule.weights } }),
+      id,
       ...rule,
-      name: rule.name ?? rule.id.replaceAll('-', ' '),
+      name: rule.name ?? id.replaceAll('-', ' '),
       statement: cited === '' ? rule.sentence : `${rule.sentence} (${cited})`,
       isOfContract: true,
     });

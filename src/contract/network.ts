@@ -3,14 +3,11 @@ import { type Clause, Contract } from './contract.ts';
 
 export const NETWORK: Contract = new Contract('network', 'The network', [ALL_LABS]);
 
-export const unreliableNetwork: Clause = NETWORK.fault({
-  id: 'unreliable',
+export const unreliableNetwork: Clause = NETWORK.fault('unreliable', {
   sentence:
     'requests and replies are lost, delayed, reordered or duplicated, and links are cut in one or both directions',
-  source: {
-    instructions: [
-      'README.md#rules-for-all-labs',
-      'Tests also delay, reorder and duplicate messages, and cut links in one or both directions.',
-    ],
-  },
+  instructions: [
+    'README.md#rules-for-all-labs',
+    'Tests also delay, reorder and duplicate messages, and cut links in one or both directions.',
+  ],
 });

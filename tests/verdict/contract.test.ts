@@ -18,7 +18,7 @@ function sectionAt(address: string): string {
 }
 
 test('our instructions state each clause that they are the source of', () => {
-  const missing = CLAUSES.filter(({ source: { instructions } }) => {
+  const missing = CLAUSES.filter(({ instructions }) => {
     return instructions !== undefined && !sectionAt(instructions[0]).includes(instructions[1]);
   });
   expect(missing.map(({ id }) => id)).toEqual([]);
@@ -26,7 +26,7 @@ test('our instructions state each clause that they are the source of', () => {
 
 test('a lab’s rule costs points in Go only if it has a source that a student in Go has been given', () => {
   const rules = CONTRACTS.filter((contract) => contract !== ALL_LABS).flatMap((contract) => contract.rules);
-  const ours = rules.filter(({ source: { page, paper, course } }) => !page && !paper && !course);
+  const ours = rules.filter(({ page, paper, course }) => !page && !paper && !course);
   expect(ours.filter((rule) => weightOf(rule, 2026) === 'error').map(({ id }) => id)).toEqual([]);
 });
 

@@ -3,8 +3,7 @@ import { REPLICATED } from '../../contract/replicated.ts';
 
 export const KVRAFT: Contract = new Contract('kvraft', 'Key/value service up to 2024', [REPLICATED]);
 
-KVRAFT.input({
-  id: 'equal-calls',
+KVRAFT.input('equal-calls', {
   sentence: 'two calls may have the same key and value, and both must take effect',
-  source: { instructions: ['kvraft.md#rules', 'Two calls with the same key and value are two operations'] },
+  instructions: ['kvraft.md#rules', 'Two calls with the same key and value are two operations'],
 });

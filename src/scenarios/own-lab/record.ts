@@ -30,7 +30,7 @@ export function contractOf(lab: DeclaredLab): Contract {
   const all: NonNullable<DeclaredLab['rules']> = { ...RULES, ...lab.rules };
   for (const [id, { sentence, kind = 'safety', isMinor, hint }] of Object.entries(all)) {
     const facts = { ...(isMinor && { isMinor }), ...(hint !== undefined && { hint }) };
-    contract.rule({ id, kind, sentence, source: { course: lab.title }, ...facts });
+    contract.rule(id, { kind, sentence, course: lab.title, ...facts });
   }
   return contract;
 }
