@@ -15,9 +15,13 @@ export interface RuleOff {
   playedOn?: LectureSystem;
 }
 
+type Change = Omit<SourcePatch, 'file'> | { remove: string };
+
 /** Patches of one file in `reference/systems`. */
-export function inFile(file: string, ...changes: Omit<SourcePatch, 'file'>[]): SourcePatch[] {
-  return changes.map((change) => ({ file, ...change }));
+export function inFile(file: string, ...changes: Change[]): SourcePatch[] {
+  return changes.map((change) =>
+    'remove' in change ? { file, find: change.remove, replace: '' } : { file, ...change },
+  );
 }
 
 /** Matches a line such as `S1 → S2: vote (late) ⇒ term 2`. */

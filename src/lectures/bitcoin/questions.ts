@@ -190,8 +190,8 @@ export const BITCOIN_QUESTIONS = askedAbout(people, threeRegions, {
     rule: 'a block’s hash covers its transactions, and the next block names that hash (lecture 19, can an attacker modify a block in the middle?)',
     bug: 'Peers do not compare the transactions with the hash in the header.',
     patches: inFile('bitcoin/blockchain.ts', {
-      find: "if (rootOf(block.transactions) !== block.header.root) throw new Rejected('the block is not what its hash says');",
-      replace: '',
+      remove:
+        "if (rootOf(block.transactions) !== block.header.root) throw new Rejected('the block is not what its hash says');",
     }),
     anomaly: 'no: for the newcomer, Y still has the coin',
     decidedBy: ['the block without', 'the block without'],
@@ -216,8 +216,7 @@ export const BITCOIN_QUESTIONS = askedAbout(people, threeRegions, {
     rule: 'hash(block) has enough leading zeros, which proves the work (lecture 19, validation checks)',
     bug: 'Peers do not look at a block’s hash.',
     patches: inFile('bitcoin/chain-peer.ts', {
-      find: "if (!(await this.#work.isProof(block.header))) throw new Rejected('the block’s hash proves no work');",
-      replace: '',
+      remove: "if (!(await this.#work.isProof(block.header))) throw new Rejected('the block’s hash proves no work');",
     }),
     anomaly: 'yes: the block counts like any other',
     decidedBy: ['made-up nonce', 'made-up nonce'],

@@ -64,7 +64,7 @@ export const BLOCKSTACK_QUESTIONS = askedAbout(people, threeRegions, {
     answer: 'the name belongs to alice',
     rule: 'a registration needs a preorder in an earlier block, which has only a hash of the name (lecture 20, why two transactions?)',
     bug: 'The preorder may be in the same block.',
-    patches: inFile('blockstack/names.ts', { find: 'if (preorder.height === height) return;', replace: '' }),
+    patches: inFile('blockstack/names.ts', { remove: 'if (preorder.height === height) return;' }),
     anomaly: 'the name belongs to mallory',
   },
 

@@ -75,8 +75,7 @@ export const ETHEREUM_QUESTIONS = askedAbout(people, threeRegions, {
     rule: 'leftover gas is refunded (lecture 21)',
     bug: 'The sender does not get back what the transaction has not used.',
     patches: inFile('ethereum/apply-transaction.ts', {
-      find: 'await state.pay(from, (gasLimit - receipt.gasUsed) * gasPrice);',
-      replace: '',
+      remove: 'await state.pay(from, (gasLimit - receipt.gasUsed) * gasPrice);',
     }),
     anomaly: '1000000 wei',
   },

@@ -105,7 +105,7 @@ export const GFS_QUESTIONS = askedAbout(gfs, datacenter, {
     bug: 'The primary reserves an offset only after the others have written there, so it may assign it twice.',
     patches: inFile(
       'gfs/chunkserver.ts',
-      { find: 'this.#write(args);', replace: '' },
+      { remove: 'this.#write(args);' },
       { find: "return 'appended';", replace: "return this.#write(args) ? 'appended' : 'failed';" },
     ),
     anomaly: 'yes: one record is gone',
@@ -226,7 +226,7 @@ export const GFS_QUESTIONS = askedAbout(gfs, datacenter, {
     answer: 'it knows 40 of the 40 files',
     rule: 'a coordinator that restarts loads its last checkpoint, and replays the log after it (paper, section 2.6.3)',
     bug: 'The coordinator replays only its log.',
-    patches: inFile('gfs/operation-log.ts', { find: 'persister.readSnapshot() ||', replace: '' }),
+    patches: inFile('gfs/operation-log.ts', { remove: 'persister.readSnapshot() ||' }),
     anomaly: 'it knows 6 of the 40 files',
   },
 

@@ -60,7 +60,7 @@ export const MEMCACHE_QUESTIONS = askedAbout(memcache, threeRegions, {
     answer: 'C2 reads v2, and then v2',
     rule: 'after a delete, a cold cluster ignores set()s for two seconds (lecture 16, race 2)',
     bug: 'A cold cluster takes values at any time.',
-    patches: inFile('memcache/cache-server.ts', { find: ' || nowMs < entry.ignoresUntilMs', replace: '' }),
+    patches: inFile('memcache/cache-server.ts', { remove: ' || nowMs < entry.ignoresUntilMs' }),
     anomaly: 'C2 reads v1, and then v1',
     decidedBy: ['ignored', 'set(k, v1)'],
   },

@@ -160,10 +160,7 @@ export const RAY_QUESTIONS = askedAbout(ray, rack, {
     answer: 'it returns 1',
     rule: 'the owner restarts a lost actor; restoring its state is left to the application (Wang et al., Ownership)',
     bug: 'The owner goes on calling the dead actor.',
-    patches: inFile('ray/ownership-table.ts', {
-      find: 'if (actor !== undefined) await this.locate(actor, worker);',
-      replace: '',
-    }),
+    patches: inFile('ray/ownership-table.ts', { remove: 'if (actor !== undefined) await this.locate(actor, worker);' }),
     anomaly: 'an error',
     decidedBy: ['driver → W2: counter()', 'W1: crashes'],
   },

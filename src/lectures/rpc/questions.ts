@@ -82,8 +82,8 @@ export const THREAD_QUESTIONS = askedAbout(crawler, threeRegions, {
     bug: 'The threads share the set of fetched pages without a lock.',
     patches: inFile(
       'crawler/crawler.ts',
-      { find: 'await fetched.lock.lock();', replace: '' },
-      { find: 'fetched.lock.unlock();', replace: '' },
+      { remove: 'await fetched.lock.lock();' },
+      { remove: 'fetched.lock.unlock();' },
     ),
     anomaly: 'a page is fetched twice',
   },
@@ -245,7 +245,7 @@ export const RPC_QUESTIONS = askedAbout(atMostOnce, rack, {
     answer: 'it keeps 1 of the 100 results',
     rule: 'with every request, the client reports the number up to which it has seen all replies (lecture 2)',
     bug: 'The server never forgets a result.',
-    patches: inFile('rpc/server.ts', { find: 'this.#replies.forget(xid.client, seen);', replace: '' }),
+    patches: inFile('rpc/server.ts', { remove: 'this.#replies.forget(xid.client, seen);' }),
     anomaly: 'it keeps 100 of the 100 results',
   },
 
@@ -274,7 +274,7 @@ export const RPC_QUESTIONS = askedAbout(atMostOnce, rack, {
     answer: 'one record',
     rule: 'a request that is being executed is marked as pending, and its duplicates wait (lecture 2)',
     bug: 'The server checks only for requests that already have a result.',
-    patches: inFile('rpc/server.ts', { find: 'this.#running.get(name) ?? ', replace: '' }),
+    patches: inFile('rpc/server.ts', { remove: 'this.#running.get(name) ?? ' }),
     anomaly: '4 records',
     decidedBy: ['server: list = record', 'server: list = record, record'],
   },

@@ -322,8 +322,7 @@ export const SPANNER_QUESTIONS = askedAbout(spanner, threeRegions, {
     rule: 'nobody sees a value before its timestamp has certainly passed (lecture 13, commit wait)',
     bug: 'A replica shows a version as soon as it has it.',
     patches: inFile('spanner/snapshot-reader.ts', {
-      find: 'await this.#trueTime.untilAfter(Math.max(...versions.map((version) => version?.ts ?? 0)));',
-      replace: '',
+      remove: 'await this.#trueTime.untilAfter(Math.max(...versions.map((version) => version?.ts ?? 0)));',
     }),
     anomaly: 'yes: the later reader sees the old value',
     decidedBy: ['has waited until', 'though TT.now()'],
