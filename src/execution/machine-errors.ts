@@ -1,6 +1,5 @@
 import { EXIT } from '../base/exit-code.ts';
 import { MachineTrouble, scarceAddresses, troubleIn } from '../base/machine-trouble.ts';
-import { DURING_RUN } from '../testkit/lab-test/during-run.ts';
 import { ruled } from '../verdict/ruling.ts';
 import type { RunResult } from '../verdict/run-result.ts';
 
@@ -43,7 +42,7 @@ export function killedFromOutside(signal: string): MachineTrouble {
 export function asErrorOfLabs(run: RunResult, message: string, hint = MACHINE_HINT): RunResult {
   if (run.failure === null) return run;
   const { cause: _, ...failure } = run.failure;
-  return ruled(run, DURING_RUN.machineError, {
+  return ruled(run, 'machine-error', {
     is: 'error of labs',
     failure: { ...failure, kind: 'harness', message, hint },
   });

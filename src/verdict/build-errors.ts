@@ -1,5 +1,4 @@
 import { LabsError } from '../base/errors.ts';
-import { DURING_RUN } from '../testkit/lab-test/during-run.ts';
 import { ruled } from './ruling.ts';
 import type { RunResult } from './run-result.ts';
 
@@ -61,6 +60,6 @@ export function costsPoints({ code }: LabsError): boolean {
 export function judgeUnbuilt(run: RunResult, error: LabsError): RunResult {
   if (run.failure === null || costsPoints(error)) return run;
   return SET_UP.has(error.code)
-    ? ruled(run, DURING_RUN.brokenSetUp, { is: 'undecided', failure: run.failure })
-    : ruled(run, DURING_RUN.machineError, { is: 'error of labs', failure: run.failure });
+    ? ruled(run, 'broken-set-up', { is: 'undecided', failure: run.failure })
+    : ruled(run, 'machine-error', { is: 'error of labs', failure: run.failure });
 }

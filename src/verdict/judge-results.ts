@@ -2,7 +2,6 @@
 
 import { known } from '../base/assert.ts';
 import { groupsOf } from '../base/group-by.ts';
-import { DURING_RUN } from '../testkit/lab-test/during-run.ts';
 import type { LabTest } from '../testkit/lab-test/lab-test.ts';
 import { isCutShort } from './plain-runs.ts';
 import { isHeldOriginal, type PlannedRun } from './planned-run.ts';
@@ -54,7 +53,7 @@ export async function sparingDetector<Result extends { run: RunResult }>(
   const first = await play(plannedRun);
   if (!plannedRun.seeksRaces || !isAtLimitOfMachine(first.run)) return first;
   const without = await play({ ...plannedRun, seeksRaces: false });
-  return { ...without, run: ruled(without.run, DURING_RUN.detectorAtLimit) };
+  return { ...without, run: ruled(without.run, 'detector-at-limit') };
 }
 
 /** Makes a run of an autograder, and its repeat if a ruling asks for one. No seed gets more than two runs. */

@@ -5,8 +5,8 @@ import { TEST_RULINGS } from './test-rulings.ts';
 
 /** All rulings, in the order in which they apply. */
 export const RULINGS: Readonly<Record<string, readonly Named[]>> = {
-  'a run in progress': Object.values(DURING_RUN),
-  'a run': RUN_RULINGS.filter(({ name }) => !Object.values(DURING_RUN).some((early) => early.name === name)),
+  'a run in progress': Object.entries(DURING_RUN).map(([name, reason]) => ({ name, reason })),
+  'a run': RUN_RULINGS.filter(({ name }) => !(name in DURING_RUN)),
   'a test': TEST_RULINGS,
   'a submission': SUBMISSION_RULINGS,
 };

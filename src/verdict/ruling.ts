@@ -1,4 +1,4 @@
-import type { Named } from '../testkit/lab-test/during-run.ts';
+import type { Named, RulingName } from '../testkit/lab-test/during-run.ts';
 import { type Outcome, ruled as ruledInRun } from '../testkit/lab-test/ruled.ts';
 import type { Finding, RunFailure } from '../testkit/lab-test/test-run.ts';
 import { EMPTY_RUN, type RunResult, type SkipReason, type Uncounted } from './run-result.ts';
@@ -42,7 +42,11 @@ export function applyRulings<Run extends Ruled, Facts, Request>(
 }
 
 /** A copy of a run after a ruling. */
-export function ruled<Run extends Ruled>(run: Run, ruling: Named, decision: Decision = { is: 'unchanged' }): Run {
+export function ruled<Run extends Ruled>(
+  run: Run,
+  ruling: RulingName | Named,
+  decision: Decision = { is: 'unchanged' },
+): Run {
   if (decision.is === 'unchanged' || decision.is === 'failed' || decision.is === 'undecided')
     return ruledInRun(run, ruling, decision);
   const derived: Ruled = { ...decided(run, decision), ...(run.rulings && { rulings: run.rulings }) };

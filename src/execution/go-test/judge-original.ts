@@ -5,7 +5,7 @@ import { BLIND, type DataRace } from '../../harness/nodes/data-race.ts';
 import { type Complaint, framesOf, type Print } from '../../harness/nodes/go/machine/test-reports.ts';
 import { digestOf } from '../../submission/cache.ts';
 import { describeAccess } from '../../testkit/lab-test/data-races.ts';
-import { DURING_RUN, type Named } from '../../testkit/lab-test/during-run.ts';
+import type { RulingName } from '../../testkit/lab-test/during-run.ts';
 import { explainDeath } from '../../testkit/lab-test/explain-death.ts';
 import { naming } from '../../testkit/lab-test/failure.ts';
 import { SIMULATED_CALLS } from '../../testkit/lab-test/lacking-calls.ts';
@@ -54,7 +54,7 @@ interface Judged {
 }
 
 /** The way in which a test has not passed. A ruling takes its verdict away. */
-type Ending = Partial<RunFailure> & { status: RunStatus; message: string; ruling?: Named };
+type Ending = Partial<RunFailure> & { status: RunStatus; message: string; ruling?: RulingName };
 
 const MESSAGE_CHARS_MAX = 300;
 /** A test that has not ended keeps at most this many different stacks. */
@@ -104,7 +104,7 @@ export function judgeOriginal(end: BinaryEnd, test: Judged): OriginalVerdict {
 function buildEnding({ unbuilt }: Judged): Ending | undefined {
   if (unbuilt === undefined) return undefined;
   const { message, hint = '' } = unbuilt;
-  const ruling = !isSubmissionError(unbuilt) && { ruling: DURING_RUN.brokenSetUp };
+  const ruling = !isSubmissionError(unbuilt) && { ruling: 'broken-set-up' as const };
   return { status: 'failed', kind: 'build', rule: itBuilds.id, message, hint, ...ruling };
 }
 
@@ -175,7 +175,7 @@ function placesOfHang(
 /** A test that misses something in the sandbox may skip itself only there. */
 function doubtfulSkip({ realClock, report: { lack, skippers } }: BinaryEnd): Ending | undefined {
   return realClock && lack && skippers
-    ? { status: 'failed', ruling: DURING_RUN.lackingCall, message: 'the test was skipped' }
+    ? { status: 'failed', ruling: 'lacking-call', message: 'the test was skipped' }
     : undefined;
 }
 
@@ -183,7 +183,7 @@ function absence(name: string): Ending {
   const hint = isSubtest(name)
     ? 'the config has to name a subtest as `go test -v` prints it'
     : 'look at the build constraints of its file: tests are built for Linux, without tags';
-  return { status: 'failed', ruling: DURING_RUN.brokenSetUp, message: `Go finds no test ${name} in the package`, hint };
+  return { status: 'failed', ruling: 'broken-set-up', message: `Go finds no test ${name} in the package`, hint };
 }
 
 function said({ message, stack, atMs, event }: Complaint, otherwise: string): Omit<Ending, 'status'> {
@@ -213,11 +213,11 @@ function withCause({ report: { panic }, diagnostics }: BinaryEnd, ending: Ending
 
 function excused({ report: { lack, panic } }: BinaryEnd, ending: Ending | undefined): Ending | undefined {
   if (ending !== undefined && panic?.isOurs)
-    return { status: 'crashed', ruling: DURING_RUN.ourPanic, kind: 'harness', ...ourPanic(panic.message) };
+    return { status: 'crashed', ruling: 'our-panic', kind: 'harness', ...ourPanic(panic.message) };
   if (ending === undefined || lack === undefined) return ending;
   return {
     ...ending,
-    ruling: DURING_RUN.lackingCall,
+    ruling: 'lacking-call',
     property: SIMULATED_CALLS,
     statement: 'the simulated machine has everything that the test uses',
     message: `the test used ${lack}, which labs lacks; later: ${ending.message}`,
@@ -230,7 +230,7 @@ function unlessStarved(end: BinaryEnd, ending: Ending): Ending {
   if (!end.isStarved || isCutOff(end) || ending.kind === 'build' || ending.ruling) return ending;
   return {
     ...ending,
-    ruling: DURING_RUN.busyMachine,
+    ruling: 'busy-machine',
     property: IDLE_MACHINE,
     statement: 'on the real clock, a test gets a core when it needs one',
     message: `the machine was too busy for a verdict on the real clock: ${ending.message}`,
@@ -254,7 +254,7 @@ function raceEnding({ races }: BinaryEnd): Ending | undefined {
   const hint = '`labs doctor` says which versions of Go work';
   return {
     status: 'failed',
-    ruling: DURING_RUN.brokenSetUp,
+    ruling: 'broken-set-up',
     message: 'the race detector does not work with this version of Go',
     hint,
   };

@@ -6,7 +6,6 @@ import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import type { OperationEvents } from '../../testkit/key-value/kv-evidence.ts';
 import { OneServer } from '../../testkit/key-value/one-server.ts';
-import { DURING_RUN } from '../../testkit/lab-test/during-run.ts';
 import { evidence } from '../../testkit/lab-test/evidence.ts';
 import { Inconclusive, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { anomalyIn, showEnd, showOperation } from '../../testkit/lab-test/observations/anomalies.ts';
@@ -89,7 +88,7 @@ const MODEL: Model<string, KvInput, KvOutput> = {
 function expectAppendsLinearizable(operations: readonly KvOperation[]): void {
   const verdict = checkLinearizable(MODEL, operations);
   if (verdict.outcome === 'ok') return;
-  if (verdict.outcome === 'unknown') throw new Inconclusive(DURING_RUN.hardHistory, oneAtATime, verdict.reason);
+  if (verdict.outcome === 'unknown') throw new Inconclusive('hard-history', oneAtATime, verdict.reason);
   const { wrong, others } = shortestIllegalPast(MODEL, operations);
   const seen = [...others.filter(({ returnAt }) => returnAt !== undefined), wrong];
   const { op, key } = wrong.input;

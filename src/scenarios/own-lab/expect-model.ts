@@ -2,7 +2,6 @@ import { isDeepStrictEqual } from 'node:util';
 import { accept, type Model, type Operation, reject } from 'porcupine-ts';
 import { known } from '../../base/assert.ts';
 import { checkLinearizable, shortestIllegalPast } from '../../checker/check-linearizable.ts';
-import { DURING_RUN } from '../../testkit/lab-test/during-run.ts';
 import { evidence, type Sighting } from '../../testkit/lab-test/evidence.ts';
 import { Inconclusive, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { anomalyIn } from '../../testkit/lab-test/observations/anomalies.ts';
@@ -40,7 +39,7 @@ export function expectModel(calls: readonly Call[], lab: DeclaredLab, code: LabC
   const verdict = checkLinearizable(model, calls, budget);
   if (verdict.outcome === 'ok') return;
   const rule = ruleOf(lab, 'linearizability');
-  if (verdict.outcome === 'unknown') throw new Inconclusive(DURING_RUN.hardHistory, rule, verdict.reason);
+  if (verdict.outcome === 'unknown') throw new Inconclusive('hard-history', rule, verdict.reason);
   const { wrong, others } = shortestIllegalPast(model, calls, budget);
   const earlier = others.filter(({ input }) => keyOf(input) === keyOf(wrong.input));
   const trials = [...(results.get(wrong.input) ?? [])].map((output) => ({

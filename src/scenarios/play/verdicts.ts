@@ -2,7 +2,6 @@ import { scenarioPasses } from '../../contract/all-labs.ts';
 import type { Property } from '../../contract/contract.ts';
 import { delaysMessages } from '../../harness/holds.ts';
 import type { World } from '../../harness/world.ts';
-import { DURING_RUN } from '../../testkit/lab-test/during-run.ts';
 import { Inconclusive, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { isOfLiveness } from '../../testkit/lab-test/hangs.ts';
 import type { Words } from '../../testkit/lab-test/observations/kind.ts';
@@ -17,7 +16,7 @@ export const SCENARIO_WORKS: Property = {
 /** The end of a run for which the scenario may be to blame. */
 export function doubtfulScenario({ message, expected, actual, hint = '' }: Words): Inconclusive {
   const details = { cause: 'broken-scenario', expected, actual, hint } as const;
-  return new Inconclusive(DURING_RUN.doubtfulScenario, SCENARIO_WORKS, message, details);
+  return new Inconclusive('doubtful-scenario', SCENARIO_WORKS, message, details);
 }
 
 /** The end of a run whose scenario has a mistake. */

@@ -5,7 +5,6 @@ import type { KvOperation } from '../../checker/kv-history.ts';
 import { precedes, wrongRead } from '../../checker/wrong-read.ts';
 import type { Rule } from '../../contract/contract.ts';
 import { durableWrites, exactlyOnce, freshReads, linearizability, wholeValues } from '../../contract/services.ts';
-import { DURING_RUN } from '../lab-test/during-run.ts';
 import { Inconclusive, PropertyViolated } from '../lab-test/failure.ts';
 import { type AnomalyName, anomalyIn } from '../lab-test/observations/anomalies.ts';
 import type { AppliedLog } from '../servers/applied-log.ts';
@@ -39,7 +38,7 @@ export function expectLinearizable(operations: readonly KvOperation[], logs: rea
   const verdict = checkLinearizable(kvModel, operations);
   if (verdict.outcome === 'ok') return;
   if (verdict.outcome === 'unknown') {
-    throw new Inconclusive(DURING_RUN.hardHistory, linearizability, verdict.reason);
+    throw new Inconclusive('hard-history', linearizability, verdict.reason);
   }
   const explanation = explain(operations, verdict);
   const { property } = explanation;

@@ -6,7 +6,6 @@ import type { RacingAccess } from '../../harness/nodes/data-race.ts';
 import type { Hold } from '../../harness/nodes/hold.ts';
 import type { Moment, RaceLog, SeenRace } from '../../harness/race-log.ts';
 import type { Variation } from '../../harness/variation.ts';
-import { DURING_RUN } from './during-run.ts';
 import { type Evidence, evidence } from './evidence.ts';
 import { naming } from './failure.ts';
 import { counts } from './finding.ts';
@@ -51,8 +50,8 @@ export function withRaces<Run extends Ruled>(run: Run, log: RaceLog | undefined,
   const findings = [...(run.findings ?? []), ...(fails ? others : found)];
   const { reason: _, key: __, ...failure } = first;
   const told = { ...run, ...(findings.length > 0 && { findings }) };
-  if (fails) return ruled(told, DURING_RUN.raceCounts, { is: first === BLIND ? 'undecided' : 'failed', failure });
-  return first === BLIND ? told : ruled(told, DURING_RUN.onlyWarns);
+  if (fails) return ruled(told, 'race-counts', { is: first === BLIND ? 'undecided' : 'failed', failure });
+  return first === BLIND ? told : ruled(told, 'rule-only-warns');
 }
 
 /**

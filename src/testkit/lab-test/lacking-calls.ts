@@ -1,7 +1,6 @@
 import { LOADS_PLUGINS } from '../../harness/nodes/diagnostic.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
-import { DURING_RUN } from './during-run.ts';
 import { ruled } from './ruled.ts';
 import type { TestRun } from './test-run.ts';
 
@@ -35,6 +34,6 @@ export class LackingCalls implements Observer {
     const message = `${this.#first.what}; later, ${run.failure.message}`;
     const hint = `this may be no mistake of yours. To get a verdict, ${this.#first.remedy}`;
     const failure = { ...run.failure, property: SIMULATED_CALLS, statement: STATEMENT, message, hint };
-    return ruled(run, DURING_RUN.lackingCall, { is: 'undecided', failure });
+    return ruled(run, 'lacking-call', { is: 'undecided', failure });
   }
 }

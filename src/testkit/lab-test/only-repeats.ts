@@ -2,7 +2,6 @@ import { showTimes } from '../../base/show-number.ts';
 import type { Property } from '../../contract/contract.ts';
 import type { Series } from '../../harness/repeats.ts';
 import { abbreviate } from '../../harness/trace/abbreviate.ts';
-import { DURING_RUN } from './during-run.ts';
 import { evidence } from './evidence.ts';
 import { Inconclusive } from './failure.ts';
 import { withoutType } from './go-names.ts';
@@ -17,7 +16,7 @@ const makesProgress: Property = {
 export function onlyRepeats({ last: { from, to, method }, count, reply, event }: Series): Inconclusive {
   const name = withoutType(method);
   return new Inconclusive(
-    DURING_RUN.onlyRepeats,
+    'only-repeats',
     makesProgress,
     'the run only repeats itself, so labs stopped it without a verdict',
     {

@@ -1,4 +1,4 @@
-import type { Named } from './during-run.ts';
+import type { Named, RulingName } from './during-run.ts';
 import type { RunFailure, TestRun } from './test-run.ts';
 
 /** What a ruling can make of a run before it is judged. */
@@ -15,7 +15,12 @@ export interface Ruled extends Pick<TestRun, 'failure' | 'findings' | 'rulings'>
 }
 
 /** A copy of a run after a ruling, which has the ruling's name. */
-export function ruled<Run extends Ruled>(run: Run, { name }: Named, outcome: Outcome = { is: 'unchanged' }): Run {
+export function ruled<Run extends Ruled>(
+  run: Run,
+  ruling: RulingName | Named,
+  outcome: Outcome = { is: 'unchanged' },
+): Run {
+  const name = typeof ruling === 'string' ? ruling : ruling.name;
   const named = { ...run, rulings: [...new Set([...(run.rulings ?? []), name])] };
   switch (outcome.is) {
     case 'unchanged':

@@ -1,6 +1,5 @@
 import type { Verdict } from '../../../checker/verdict.ts';
 import type { Rule } from '../../../contract/contract.ts';
-import { DURING_RUN } from '../../../testkit/lab-test/during-run.ts';
 import { Inconclusive, PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import { type Exchange, seen, shownClash } from '../exchange.ts';
 
@@ -15,7 +14,7 @@ export function expectLegal(
   about: { level: string } | { key: number },
 ): void {
   if (verdict.outcome === 'ok') return;
-  if (verdict.outcome === 'unknown') throw new Inconclusive(DURING_RUN.hardHistory, property, verdict.reason);
+  if (verdict.outcome === 'unknown') throw new Inconclusive('hard-history', property, verdict.reason);
   const { culprits, witness } = verdict;
   // A stale read alone proves nothing: the witness has the write that it missed.
   const isAlone = culprits.length === 1 && witness.length <= WITNESS_MAX;

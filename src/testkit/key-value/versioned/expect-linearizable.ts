@@ -5,7 +5,6 @@ import type { VersionedOperation } from '../../../checker/kv-history.ts';
 import type { Rule } from '../../../contract/contract.ts';
 import { knownOutcome, maybeAfterRetry, oneWriterPerVersion, rightErrors } from '../../../contract/kvsrv.ts';
 import { durableWrites, freshReads, linearizability, wholeValues } from '../../../contract/services.ts';
-import { DURING_RUN } from '../../lab-test/during-run.ts';
 import { Inconclusive, PropertyViolated, withCauses } from '../../lab-test/failure.ts';
 import { type AnomalyName, anomalyIn } from '../../lab-test/observations/anomalies.ts';
 import { versionedEvidence } from '../kv-evidence.ts';
@@ -51,7 +50,7 @@ const STALE_GET = 'a server answers from outdated state, such as a former leader
 export function expectVersionsLinearizable(operations: readonly VersionedOperation[], asReturned = operations): void {
   const verdict = checkLinearizable(versionedKvModel, operations);
   if (verdict.outcome === 'ok') return;
-  if (verdict.outcome === 'unknown') throw new Inconclusive(DURING_RUN.hardHistory, linearizability, verdict.reason);
+  if (verdict.outcome === 'unknown') throw new Inconclusive('hard-history', linearizability, verdict.reason);
   const anomaly = explain(operations, verdict);
   const property = RULES[anomaly];
   const culprits = verdict.culprits.map((place) => known(operations[place], `operation ${place}`));

@@ -1,7 +1,6 @@
 import { determinism } from '../../../contract/all-labs.ts';
 import { placesOf } from '../../../harness/nodes/effects/read-effects.ts';
 import type { TraceEntry } from '../../../harness/trace/trace.ts';
-import { DURING_RUN } from '../during-run.ts';
 import { naming } from '../failure.ts';
 import { ruled } from '../ruled.ts';
 import type { RunOptions } from '../run-test.ts';
@@ -35,7 +34,7 @@ export async function runTwice(run: (options: Partial<RunOptions>) => Promise<Te
     },
   });
   if (divergence === undefined && second.digest === first.digest) return first;
-  return ruled(second, DURING_RUN.runsDiverge, { is: 'failed', failure: failureOf(divergence, second, events.length) });
+  return ruled(second, 'runs-diverge', { is: 'failed', failure: failureOf(divergence, second, events.length) });
 }
 
 /** The failure of two runs that differ, of which only the digests are known. */
