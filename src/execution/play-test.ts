@@ -3,8 +3,7 @@ import { isGo } from '../harness/nodes/host-for.ts';
 import type { Bundle } from '../harness/nodes/vm-host.ts';
 import type { Variation } from '../harness/variation.ts';
 import type { ObservedRun } from '../testkit/lab-test/observed-run/observed-run.ts';
-import type { SingleRun, WholeRun } from '../testkit/lab-test/short-runs.ts';
-import { hasShortRuns, playWhole } from '../testkit/lab-test/short-runs.ts';
+import { hasShortRuns, playWhole, type SingleRun, type WholeRun } from '../testkit/lab-test/short-runs.ts';
 
 /** How a worker makes one run. */
 export interface Player {

@@ -1,7 +1,6 @@
 import { shownLine } from '../base/shown-text.ts';
 import type { FinishedRun } from '../verdict/run-result.ts';
-import type { ReportDocument, RunContext } from './document.ts';
-import { makeDocument } from './document.ts';
+import { makeDocument, type ReportDocument, type RunContext } from './document.ts';
 import { outcomesOf } from './test-outcome.ts';
 
 /**

@@ -1,5 +1,4 @@
-import type { Dirent } from 'node:fs';
-import { readdirSync, statSync } from 'node:fs';
+import { type Dirent, readdirSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { orNothing } from './or-nothing.ts';
 

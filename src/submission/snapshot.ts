@@ -11,8 +11,7 @@ import {
 import { basename, dirname, join, parse, relative, sep } from 'node:path';
 import { realPath } from '../base/real-path.ts';
 import { temporaryFolder } from '../base/temporary-folder.ts';
-import type { FolderTree } from './folder-tree.ts';
-import { folderTree, stampOf, stampOfAll } from './folder-tree.ts';
+import { type FolderTree, folderTree, stampOf, stampOfAll } from './folder-tree.ts';
 import { COMPILED } from './go/source-files.ts';
 import { orNothing } from './or-nothing.ts';
 

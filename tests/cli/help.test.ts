@@ -1,7 +1,5 @@
 import { expect, test } from 'vitest';
-import { pageText } from '../../src/cli/help/page-text.ts';
-import { topicsFor } from '../../src/cli/help/run-help.ts';
-import { topicsCalled } from '../../src/cli/help/topics.ts';
+import { pageText, topicsCalled, topicsFor } from '../../src/cli/help/run-help.ts';
 import { makeProgram } from '../../src/cli/main.ts';
 import { fromGoTest } from '../../src/cli/run-tests/go-flags.ts';
 import { allCommands, wordsOf } from '../manual/commands.ts';

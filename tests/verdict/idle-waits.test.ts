@@ -3,7 +3,7 @@ import { pause } from '../../src/harness/faults/node-faults.ts';
 import type { NodeSpec, SimNode } from '../../src/harness/nodes/sim-node.ts';
 import type { World } from '../../src/harness/world.ts';
 import type { Evidence } from '../../src/testkit/lab-test/evidence.ts';
-import { IdleWaits } from '../../src/testkit/lab-test/idle-waits.ts';
+import { IdleWaits } from '../../src/testkit/lab-test/run-or-judge.ts';
 import { simulate } from '../unit/harness/small-world.ts';
 
 /** A node that does what the driver says. `ask` and `wait` return only after `return`, and a request is answered only after `reply`. */

@@ -14,7 +14,7 @@ export interface FoundSubmission extends Person, Pick<PlatformName, 'order' | 'i
   uploads: readonly Upload[];
   /** The reason for which it cannot be read, if that is known already. */
   problem?: string | undefined;
-  /** The submissions in a folder that looks like a download, but may be a student's (`possible-downloads.ts`). */
+  /** The submissions in a folder that looks like a download, but may be a student's. */
   inside?: readonly FoundSubmission[];
   /** True if the submission comes from such a folder. */
   isFromPossibleDownload?: boolean;

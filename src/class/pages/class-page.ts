@@ -1,20 +1,26 @@
 import { groupBy, groupsOf } from '../../base/group-by.ts';
 import { showNumber } from '../../base/show-number.ts';
-import { shownLine } from '../../base/shown-text.ts';
+import { shownLine, shownText } from '../../base/shown-text.ts';
+import type { CellCode, HeatMapData, HeatMapRow } from '../../pages/heat-map-data.ts';
 import { html, type Markup } from '../../pages/markup.ts';
 import { renderPage } from '../../pages/render-page.ts';
+import type { TestReport } from '../../report/document.ts';
 import { brokenRule } from '../../report/losses.ts';
 import { machineNote } from '../../report/machine-note.ts';
+import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import { sumPoints } from '../../verdict/points.ts';
-import type { ClassDocument, ClassSummary } from '../grades/class-document.ts';
+import { adjustmentLines, isReviewed, isSetByStaff } from '../grades/adjusted-points.ts';
+import type { ClassDocument, ClassSummary, SubmissionGrade, TestGrade } from '../grades/class-document.ts';
 import { countedTests, hasHistogram } from '../grades/class-figures.ts';
 import { classWarnings } from '../grades/class-warnings.ts';
 import { changeText, lossesOf } from '../grades/lost-points.ts';
+import { HOW_TO_ADJUST, isUnfinished, needsReview, openReviews, type Review } from '../grades/open-reviews.ts';
+import { secondLooks } from '../grades/second-looks.ts';
 import { shownTitle } from '../grades/shown-title.ts';
 import { shownPerson } from '../people/keys.ts';
-import { heatMap } from './heat-map.ts';
-import { adjustmentsSection, type Link, needsALook, secondLookSection } from './needs-a-look.ts';
+import { testAnchor } from './anchors.ts';
 import { fact, runFacts } from './run-facts.ts';
+import { runsOf } from './test-runs.ts';
 
 const HISTOGRAM_WIDTH = 720;
 const HISTOGRAM_HEIGHT = 226;
@@ -186,4 +192,144 @@ function brokenRules(document: ClassDocument, link: Link): Markup | undefined {
 </tbody></table></div>
 <p>To make a rule a warning for everybody, add its id to <code>waive</code> in the config, and run <code>labs regrade RUN --recount</code>. A test that cannot continue after that rule still fails.</p>
 </section>`;
+}
+
+/** Longest reason in the map, in UTF-16 units. The submission's page has the whole text. */
+const NOTE_MAX = 120;
+
+/** Any other failure is an F. */
+const CODE_OF_FAILURE: Partial<Record<TestReport['status'], CellCode>> = {
+  timeout: 'T',
+  livelock: 'L',
+  crashed: 'C',
+  oom: 'M',
+  'build-error': 'B',
+};
+
+/**
+ * The data for the map of tests × submissions, with one character per cell. A map of 200 × 150 is 30 kB, without the
+ * reasons.
+ */
+export function heatMap(document: ClassDocument, hrefs: ReadonlyMap<string, string>): HeatMapData {
+  const { submissions, summary } = document;
+  const titles = new Map(submissions.flatMap(({ tests }) => tests.map(({ id, title }) => [id, title] as const)));
+  const hardness = new Map(summary.tests.map(({ id }, place) => [id, place]));
+  const tests = [...titles].map(([id, title]) => ({
+    id,
+    title: shownLine(shownTitle(id, title)),
+    hardness: hardness.get(id) ?? hardness.size,
+    anchor: testAnchor(id),
+  }));
+  const parts = [...groupBy(tests, ({ id }) => partOf(id))].map(([id, own]) => ({ id, columns: own.length }));
+  return { parts, tests, submissions: submissions.map(rowOf) };
+
+  function rowOf(submission: SubmissionGrade): HeatMapRow {
+    const { id, student, status, score } = submission;
+    const grades = new Map(submission.tests.map((test) => [test.id, test]));
+    const runs = runsOf(submission);
+    const notes: Record<number, string> = {};
+    const cells = tests.map((test, column) => {
+      const grade = grades.get(test.id);
+      if (grade === undefined) return '-';
+      const own = runs.get(test.id) ?? [];
+      const culprit = own.find((one) => one.run.status !== 'passed' && one.run.status !== 'skipped');
+      if (grade.passed < grade.runs) {
+        const why = shownLine(culprit?.run.failure?.message ?? '', NOTE_MAX);
+        notes[column] = `${grade.passed} of ${grade.runs} runs passed${why === '' ? '' : `; ${culprit?.name}: ${why}`}`;
+      }
+      return isSetByStaff(submission, test.id) ? 'A' : codeOf(grade, culprit?.run);
+    });
+    return {
+      id: shownLine(id),
+      name: shownLine(student.name ?? ''),
+      href: hrefs.get(id) ?? '',
+      status,
+      score,
+      cells: cells.join(''),
+      notes,
+    };
+  }
+}
+
+function codeOf({ status, points, isOptional }: TestGrade, culprit: TestReport | undefined): CellCode {
+  if (culprit && status !== 'incomplete' && (status === 'passed' || points === 0 || isOptional)) return 'o';
+  const failure = CODE_OF_FAILURE[culprit?.status ?? 'failed'] ?? 'F';
+  return ({ passed: '·', partly: '~', incomplete: '?', failed: failure } as const)[status];
+}
+
+/** Makes a student's name a link to their page. */
+export type Link = (id: string) => Markup;
+
+/** The student's page has the whole text. */
+const WHY_CHARS_MAX = 800;
+
+/** The submissions that a person has to look at. Those that are still being graded are counted, not listed. */
+function needsALook(document: ClassDocument, link: Link): Markup {
+  const { submissions } = document;
+  const reviews = openReviews(document);
+  const rows = reviews.filter(needsReview).map(row);
+  const unrun = tableSection(
+    'unrun',
+    'Graded, with code that is untouched or does not build',
+    reviews.filter((review) => !needsReview(review)).map(row),
+  );
+  const missing = submissions.filter(({ status }) => status === 'missing');
+  const partly = submissions.filter(({ leftOut }) => leftOut.length > 0);
+  const unfinished = submissions.filter(isUnfinished).length;
+  const blocks = [
+    unfinished > 0 &&
+      html`<p>Not all tests have run yet: ${unfinished} of ${submissions.length} submissions have no score until then.</p>`,
+    rows.length > 0 &&
+      html`<div class="scroll short"><table class="look">
+<thead><tr><th scope="col">Submission</th><th scope="col">What</th><th scope="col">Why, and how to settle it</th></tr></thead>
+<tbody>${rows}
+</tbody></table></div>
+<p class="note">${HOW_TO_ADJUST}</p>`,
+    missing.length > 0 &&
+      html`<details class="missing"><summary>${missing.length} missing: no submission of theirs was found</summary>
+<p>${missing.map(({ id }) => html`${link(id)} `)}</p></details>`,
+    partly.length > 0 &&
+      html`<details class="missing"><summary>${partly.length} with files that were not graded</summary>
+<ul>${partly.map(({ id, leftOut }) => html`<li>${link(id)}: ${shownLine(leftOut.join(', '), 300)}</li>`)}</ul></details>`,
+  ].filter((block) => block !== false);
+  const content = blocks.length > 0 ? blocks : html`<p>No submissions need review.</p>`;
+  return html`<section aria-labelledby="look"><h2 id="look">Needs review</h2>${content}</section>${unrun}`;
+
+  function row({ id, what, why, remedy }: Review): Markup {
+    const [first = '', ...rest] = shownText(why, WHY_CHARS_MAX).split('\n');
+    return html`
+<tr><th scope="row">${link(id)}</th><td><span class="status ${what.replaceAll(' ', '-')}">${what}</span></td>
+<td>${first}${rest.length === 0 ? undefined : html`<pre>${rest.join('\n')}</pre>`}${remedy === '' ? undefined : html`<p class="remedy">${remedy}</p>`}</td></tr>`;
+  }
+}
+
+/** Undefined if there are no rows. */
+function tableSection(id: string, title: string, rows: readonly Markup[], note?: string): Markup | undefined {
+  if (rows.length === 0) return undefined;
+  return html`<section aria-labelledby="${id}">
+<h2 id="${id}">${title}</h2>
+<div class="scroll short"><table class="look"><tbody>${rows}
+</tbody></table></div>${note && html`<p class="note">${note}</p>`}
+</section>`;
+}
+
+/** The submissions that keep their scores, but that the staff may want to read. */
+function secondLookSection(document: ClassDocument, link: Link): Markup | undefined {
+  const rows = document.submissions.flatMap((grade) => {
+    const reasons = secondLooks(grade).map((reason) => html`<p>${shownLine(reason, WHY_CHARS_MAX)}</p>`);
+    return reasons.length === 0 ? [] : html`<tr><th scope="row">${link(grade.id)}</th><td>${reasons}</td></tr>`;
+  });
+  return tableSection('second-look', 'Worth a second look', rows, 'These submissions keep their scores.');
+}
+
+/** The staff's decisions, each with the suspicions that it has answered. */
+function adjustmentsSection(document: ClassDocument, link: Link): Markup | undefined {
+  const rows = document.submissions
+    .filter(({ adjustments }) => adjustments)
+    .map((grade) => {
+      const answered = document.summary.suspects.filter(({ id }) => id === grade.id && isReviewed(grade));
+      return html`
+<tr><th scope="row">${link(grade.id)}</th><td>${adjustmentLines(grade).map((line) => html`<p>${line}</p>`)}${answered.map(({ reason }) => html`<p class="remedy">${reason}</p>`)}</td></tr>`;
+    });
+  return tableSection('adjustments', 'Adjustments', rows);
 }

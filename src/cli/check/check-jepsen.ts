@@ -5,8 +5,7 @@ import { type JepsenHistory, JepsenParser } from '../../checker/files/jepsen.ts'
 import { asAccesses, asObjectOperations, subjectOfJepsen, withInitial } from '../../checker/files/jepsen-workloads.ts';
 import { eventualSet } from '../../checker/files/workloads/eventual-set.ts';
 import { JEPSEN_WORKLOADS } from '../../checker/files/workloads/registry.ts';
-import type { WorkloadOptions } from '../../checker/files/workloads/workload.ts';
-import { checkWorkload } from '../../checker/files/workloads/workload.ts';
+import { checkWorkload, type WorkloadOptions } from '../../checker/files/workloads/workload.ts';
 import type { Value } from '../../checker/history.ts';
 import { linearizability } from '../../checker/levels/linearizability.ts';
 import type { CheckOptions } from '../../checker/verdict.ts';

@@ -3,26 +3,28 @@ import chalk from 'chalk';
 import { LabsError } from '../../base/errors.ts';
 import { EXIT } from '../../base/exit-code.ts';
 import { printNotes } from '../../base/print-notes.ts';
+import { findReference } from '../../base/reference-path.ts';
 import { leaveOut } from '../../compare/bundle-system.ts';
+import type { ComparedSystem } from '../../compare/comparison.ts';
 import { ALL_FAULTS, FAULT_PLANS, plansFor } from '../../compare/fault-plans.ts';
 import { planOf, type RunPlan } from '../../compare/run-plan.ts';
 import { canSweep, type SweepId, sweepSystem } from '../../compare/sweep.ts';
 import type { System } from '../../compare/system.ts';
-import { loadSystemBugs } from '../../compare/system-bug.ts';
+import { loadSystemBugs, type SystemBug } from '../../compare/system-bug.ts';
 import { SYSTEMS } from '../../compare/systems/registry.ts';
 import { TOPOLOGIES } from '../../compare/topology.ts';
 import { WORKLOADS } from '../../compare/workloads/registry.ts';
 import { parseSeed } from '../../execution/token.ts';
 import { openConfig } from '../../plan/open-config.ts';
 import { parseCount } from '../../plan/parse-count.ts';
+import { loadLabBugs } from '../../selfcheck/planted-bug.ts';
 import { printError } from '../print-error.ts';
 import { printPaged } from '../print-paged.ts';
-import { chooseSystems, findConditions, roleWarnings } from './compare-choice.ts';
+import { chooseSystems, find, findConditions, roleWarnings } from './compare-choice.ts';
 import { CompareReport } from './compare-report.ts';
 import { type ComparisonOptions, runOnSeeds } from './compare-systems.ts';
 import { nothingToCompare, readySystems, solvedSystems } from './ready-systems.ts';
 import { runPapers } from './run-papers.ts';
-import { findSystemBug, planOfBug, runPlantedBug } from './run-planted-bug.ts';
 
 /** The options as commander delivers them. */
 export interface CompareOptions {
@@ -217,4 +219,52 @@ async function list(): Promise<number> {
   );
   printPaged(lines.join('\n'));
   return EXIT.passed;
+}
+
+/**
+ * Finds the planted bug of a system by its id.
+ *
+ * @throws LabsError for an unknown id, or when systems are named as well.
+ */
+async function findSystemBug(id: string, systems: readonly string[]): Promise<SystemBug> {
+  const labBugs = findReference('planted-bugs', 'labs', 'index.ts') === undefined ? [] : await loadLabBugs();
+  const ofLab = labBugs.find((bug) => bug.id.toLowerCase() === id.toLowerCase());
+  if (ofLab !== undefined) {
+    throw new LabsError(
+      'unknown-name',
+      `${ofLab.id} is a bug planted in a lab solution, but labs compare runs only the systems of the lectures`,
+      {
+        hint: `labs selfcheck ${ofLab.id} shows which tests of part ${ofLab.part} catch that bug`,
+      },
+    );
+  }
+  const bug = find('planted bug', id, await loadSystemBugs());
+  if (systems.length === 0) return bug;
+  throw new LabsError('bad-option', `--plant ${bug.id} runs ${bug.system} alone, not ${systems.join(', ')}`, {
+    hint: `leave out the systems: labs compare --plant ${bug.id}`,
+  });
+}
+
+export function planOfBug({ shownBy }: SystemBug): RunPlan {
+  const { firstSeed: seed = 1, clients = 9, requests = 1_000, ratePerS, role, ...names } = shownBy;
+  const conditions = findConditions(names);
+  const loop = conditions.faults.inject === undefined ? 'max' : undefined;
+  return planOf({
+    ...conditions,
+    ...{ seed, clients, requests, ratePerS: ratePerS ?? loop },
+    ...(role !== undefined && { role }),
+  });
+}
+
+/** Runs the system with the bug on one seed after the other, until its promise is broken or no seed is left. */
+export async function runPlantedBug(
+  bug: SystemBug,
+  submission: ComparisonOptions['submission'],
+): Promise<{ seed: number; result: ComparedSystem }> {
+  const plan = planOfBug(bug);
+  const system = find('system', bug.system, SYSTEMS);
+  for (let seed = plan.seed; ; seed++) {
+    const result = await runOnSeeds(system, { ...plan, seed }, { submission, patches: bug.patches });
+    if (result.verdict === 'illegal' || seed === plan.seed + bug.shownBy.seeds - 1) return { seed, result };
+  }
 }

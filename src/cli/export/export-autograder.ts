@@ -1,6 +1,8 @@
-import { basename, dirname, join } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { basename, dirname, join, posix, relative, sep } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { matchesGlobs } from '../../base/globs.ts';
+import { uniqueBy } from '../../base/group-by.ts';
 import { makeEmptyFolder, makeFolder } from '../../base/make-folder.ts';
 import { noteNoEffect, printNotes } from '../../base/print-notes.ts';
 import { tarball, writeFiles, zip } from '../../class/autograders/archives.ts';
@@ -18,6 +20,7 @@ import { type HandoutPlace, readHandout } from '../../class/intake/staff-files.t
 import { makeSpec } from '../../class/run/make-spec.ts';
 import { describeLeftOut } from '../../config/handout/list-tests.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
+import type { Config } from '../../config/schema.ts';
 import { findIsolation } from '../../execution/isolation.ts';
 import { usualJobs } from '../../execution/usual-jobs.ts';
 import { OWN_COURSE } from '../../labs/courses/registry.ts';
@@ -25,6 +28,7 @@ import { noteYear } from '../../plan/note-year.ts';
 import { machineWithClock, openConfig } from '../../plan/open-config.ts';
 import type { ConfigOptions } from '../../plan/options.ts';
 import { parseCount } from '../../plan/parse-count.ts';
+import { liesIn } from '../../plan/scenarios/origins.ts';
 import { gradedPart } from '../../report/graded-part.ts';
 import { findSubmission } from '../../submission/find-submission.ts';
 import { wantedMachine } from '../../submission/go/go-test/machines.ts';
@@ -41,9 +45,48 @@ import { describeHandout } from '../grade/try-before-class.ts';
 import { solutionPath, trySolution } from '../grade/try-solution.ts';
 import { packTool } from '../pack-tool.ts';
 import { type AutograderSettings, autograderSettings } from './autograder-settings.ts';
-import { carryScenarios } from './carry-scenarios.ts';
 import { describeMachine, type GradingSystem, likelyMachine } from './describe-machine.ts';
 import { describeTimeout, limitWarnings, PLATFORMS, sizeWarnings, timeoutSOf } from './platform-limits.ts';
+
+interface CarriedScenarios {
+  /** By their paths from the autograder's config. */
+  files: Map<string, Buffer>;
+  /** The keys that this config needs for them. */
+  keys: Pick<Config, 'scenarios' | 'labs' | 'hidden'>;
+}
+
+/** The scenarios and hidden tests of some parts, and every `lab.ts`, with their imports and stubs. Undefined if the config names none. */
+function carryScenarios(
+  { scenarioFiles, course }: LoadedConfig,
+  parts: readonly string[],
+): CarriedScenarios | undefined {
+  if (scenarioFiles === undefined) return undefined;
+  // The config may name the parts and rules of any of its labs.
+  const labs = uniqueBy(
+    scenarioFiles.filter(({ labFolder }) => labFolder),
+    ({ lab }) => lab,
+  );
+  const needed = scenarioFiles.filter(
+    (file) =>
+      labs.includes(file) ||
+      course.tests.some(({ id, scenario }) => scenario?.script === file.script && parts.includes(partOf(id))),
+  );
+  const inputs = needed.flatMap((file) => file.inputs);
+  let top = dirname(inputs[0] ?? '');
+  while (top !== dirname(top) && !inputs.every((input) => liesIn(top, input))) top = dirname(top);
+  const placeOf = (path: string): string => `scenarios/${relative(top, path).replaceAll(sep, '/')}`;
+  const hidden = needed.flatMap(({ scenarios }) => scenarios.flatMap(({ name, isHidden }) => (isHidden ? name : [])));
+  return {
+    files: new Map(inputs.map((path) => [placeOf(path), readFileSync(path)])),
+    keys: {
+      labs: labs.length === 0 ? undefined : labs.map(({ path }) => posix.dirname(placeOf(path))),
+      scenarios: needed
+        .filter(({ labFolder }) => !labFolder)
+        .map(({ path, scenarios }) => ({ file: placeOf(path), points: scenarios[0]?.points ?? 0 })),
+      hidden: hidden.length === 0 ? undefined : hidden,
+    },
+  };
+}
 
 /** The staff's own Node may no longer get security fixes. Ours is that of `tests/node-24`, and gives the same runs. */
 const MAINTAINED_NODE = '24.21.0';

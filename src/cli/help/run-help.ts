@@ -1,15 +1,23 @@
+import { lstatSync, readFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import chalk from 'chalk';
 import type { Command } from 'commander';
 import { LabsError, orError } from '../../base/errors.ts';
+import { filesBelow } from '../../base/files-below.ts';
+import { packagePath } from '../../base/package-path.ts';
 import { printNotes } from '../../base/print-notes.ts';
+import { shownLine, shownText } from '../../base/shown-text.ts';
 import { didYouMean } from '../../base/suggest.ts';
+import { textWidth } from '../../base/text-width.ts';
+import { wrapText } from '../../base/wrap-text.ts';
+import type { LoadedConfig, LoadedScenarios } from '../../config/load-config.ts';
 import { partsCalled } from '../../config/names.ts';
 import { type Course, ownLabsOf, testsOf } from '../../labs/courses/course.ts';
 import { findCourse, UNNAMED_COURSE } from '../../labs/courses/registry.ts';
 import { openWorkspace } from '../../plan/workspace.ts';
 import { printPaged } from '../print-paged.ts';
 import { windowColumns } from '../window-columns.ts';
-import { pageText } from './page-text.ts';
-import { type Labs, type Topic, topicsCalled, topicsMentioning, topicsOf } from './topics.ts';
+import { instructionsOf } from './instructions.ts';
 
 /** Longer lines are hard to read, however wide the window is. */
 const COLUMNS_MAX = 100;
@@ -81,4 +89,159 @@ function printOthers(topics: readonly Topic[]): void {
 function listText(topics: readonly Topic[]): string {
   const width = Math.max(...topics.map(({ name }) => name.length));
   return topics.map(({ name, title }) => `  labs help ${name.padEnd(width)}  # ${title}`).join('\n');
+}
+
+/** A block of code, a heading, a table, or a paragraph or list item with all its lines. */
+const BLOCK = /^ *```[\s\S]*?^ *```$|^#.*|^\|.*(?:\n\|.*)*|^.+(?:\n(?! *```| *- |\d+\. |\|).+)*/gm;
+const SPAN = /`[^`]+`|!?\[((?:`[^`]+`|[^\]])+)\]\(([^)\s]+)\)|\*\*(.+?)\*\*|(?<!\w)_([^_]+)_(?!\w)/g;
+
+/** Lays out a page for a terminal. It knows only as much Markdown as our own pages use. */
+export function pageText(page: Topic, topics: readonly Topic[], columns: number): string {
+  let linksToTopic = false;
+
+  function destinationOf(address: string): string {
+    if (/^\w+:/.test(address)) return ` (${address})`;
+    const [file = ''] = address.split('#');
+    if (file === '') return '';
+    const path = posix.join(posix.dirname(page.path), file);
+    const topic = topics.find((each) => each.path === path);
+    if (topic === undefined && page.folder !== undefined) return ` (${shownLine(join(page.folder, file))})`;
+    if (topic === undefined) return ` (${page.path.startsWith('instructions/') ? path : packagePath(path)})`;
+    linksToTopic = true;
+    return ` ${chalk.cyan(`[${topic.name}]`)}`;
+  }
+
+  function inline(text: string): string {
+    return text.replaceAll(SPAN, (code, label?: string, address?: string, strong?: string, emphasis?: string) => {
+      if (label !== undefined) return inline(label) + destinationOf(address ?? '');
+      if (strong !== undefined) return chalk.bold(inline(strong));
+      return emphasis === undefined ? code : chalk.italic(inline(emphasis));
+    });
+  }
+
+  function blockText(block: string): string {
+    const lines = block.split('\n');
+    if (/^ *```/.test(block))
+      return lines
+        .slice(1, -1)
+        .join('\n')
+        .replaceAll(/^(?=.)/gm, '    ');
+    if (block.startsWith('#')) return wrapText('', chalk.bold(block), columns);
+    if (block.startsWith('|')) {
+      const rows = lines.filter((_, at) => at !== 1).map((line) => cellsOf(line).map(inline));
+      return tableText(rows, columns);
+    }
+    const [bullet = ''] = /^ *(?:-|\d+\.) /.exec(block) ?? [];
+    return wrapText(bullet, inline(block.slice(bullet.length).replaceAll(/\n */g, ' ')), columns);
+  }
+
+  const text = page.markdown.replaceAll(BLOCK, blockText).replaceAll(/\n{3,}/g, '\n\n');
+  return `${text.trim()}${linksToTopic ? '\n\nTo follow a [link], run `labs help LINK`.' : ''}`;
+}
+
+function cellsOf(row: string): string[] {
+  const cells = row.split(/(?<!\\)\|/).slice(1, -1);
+  return cells.map((cell) => cell.trim().replaceAll('\\|', '|').replaceAll('&lt;', '<'));
+}
+
+/** Columns if they fit. Otherwise each row is a paragraph, with its other cells below its first. */
+function tableText([head = [], ...rows]: readonly string[][], columns: number): string {
+  const widths = head.map((_, at) => Math.max(...[head, ...rows].map((row) => textWidth(row[at] ?? ''))) + 2);
+  if (widths.reduce((sum, width) => sum + width, -2) <= columns) {
+    const padded = (cell: string, at: number): string => cell + ' '.repeat((widths[at] ?? 0) - textWidth(cell));
+    const aligned = (row: readonly string[]): string => row.map(padded).join('').trimEnd();
+    return [chalk.dim(aligned(head)), ...rows.map(aligned)].join('\n');
+  }
+  const cellText = (cell: string, at: number): string => {
+    if (at === 0) return wrapText('', cell, columns);
+    return wrapText('    ', head[at] === 'meaning' ? cell : `${chalk.dim(`${head[at]}:`)} ${cell}`, columns);
+  };
+  return rows.flatMap((row) => row.flatMap((cell, at) => (cell === '' ? [] : cellText(cell, at)))).join('\n');
+}
+
+/** A page that `labs help` can show. */
+export interface Topic {
+  /** The shortest word that leads to this page: `debugging`, or `guide/go` because `go` is a command. */
+  name: string;
+  /** `docs/guide/go.md` in the package, or `instructions/raft.md` in a workspace. */
+  path: string;
+  /** The folder of a lecturer's lab, from which the links of its page start. */
+  folder?: string | undefined;
+  title: string;
+  /** The page as a reader sees it, without the comments that generate its output. */
+  markdown: string;
+}
+
+export type Labs = Pick<LoadedConfig, 'course' | 'scenarioFiles'>;
+
+/** The pages that are not named after their files. */
+const NAMES: Readonly<Record<string, string>> = {
+  'CHANGELOG.md': 'upgrading',
+  'docs/README.md': 'manual',
+  'instructions/README.md': 'instructions',
+};
+
+/** Of two pages with one name, that for more readers keeps the short name. */
+const FOLDERS = ['docs', 'instructions', 'docs/guide', 'docs/teaching', 'docs/reference', 'docs/internals', '.'];
+
+/**
+ * The pages of the manual, and the instructions for a course's labs.
+ *
+ * @param commands the names of the commands, which no page can have.
+ */
+function topicsOf({ course, scenarioFiles = [] }: Labs, commands: readonly string[]): Topic[] {
+  const manual = [...filesBelow(packagePath(), 'docs').filter((path) => path.endsWith('.md')), 'CHANGELOG.md'];
+  const rank = ({ path }: { path: string }): number => FOLDERS.indexOf(posix.dirname(path));
+  const labFolders = new Map(scenarioFiles.map(({ lab, labFolder }) => [lab?.name, labFolder]));
+  const pages: { path: string; text: string; folder?: string | undefined }[] = [
+    ...manual.map((path) => ({ path, text: readFileSync(packagePath(path), 'utf8') })),
+    ...[...instructionsOf(course), ...new Map(scenarioFiles.flatMap(ownInstructions))].map(([lab, text]) => ({
+      path: `instructions/${lab}.md`,
+      text,
+      folder: labFolders.get(lab),
+    })),
+  ].sort((a, b) => rank(a) - rank(b));
+  const taken = new Set(commands);
+  return pages.map(({ path, text, folder }) => {
+    const short = NAMES[path] ?? posix.basename(path, '.md');
+    const name = taken.has(short) ? longName(path) : short;
+    taken.add(name);
+    const markdown = text.replaceAll('\r', '').replaceAll(/^<!--.*?-->\n/gms, '');
+    return { name, path, folder, title: /^# (.*)/m.exec(markdown)?.[1]?.replaceAll('`', '') ?? name, markdown };
+  });
+}
+
+/** The name and the page of a lecturer's lab. A link is not followed, because the lab may have come with a submission. */
+function ownInstructions({ lab, labFolder }: LoadedScenarios): [string, string][] {
+  const path = labFolder && join(labFolder, 'instructions.md');
+  if (!lab || !path || !lstatSync(path, { throwIfNoEntry: false })?.isFile()) return [];
+  return [[lab.name, shownText(readFileSync(path, 'utf8'), Number.POSITIVE_INFINITY)]];
+}
+
+/** The pages that a word may mean, the best first. A path from an error message, such as `docs/guide/go.md`, works too. */
+export function topicsCalled(topics: readonly Topic[], word: string): Topic[] {
+  const wanted = longName(word);
+  return topics.filter(({ name, path }) => [name, longName(path), posix.basename(path, '.md')].includes(wanted));
+}
+
+/** The pages in which a phrase occurs: first those with the phrase in a heading, then by how often it occurs. */
+function topicsMentioning(topics: readonly Topic[], phrase: string): Topic[] {
+  const plain = (text: string): string => text.toLowerCase().replaceAll('’', "'").replaceAll(/\s+/g, ' ');
+  const countIn = (text: string): number => plain(text.replaceAll(/\]\([^)]*\)/g, ']')).split(plain(phrase)).length - 1;
+  return topics
+    .map((topic) => ({
+      topic,
+      inHeadings: countIn(topic.markdown.match(/^#+ .*/gm)?.join('\n') ?? ''),
+      inText: countIn(topic.markdown),
+    }))
+    .filter(({ inText }) => inText > 0)
+    .sort((a, b) => b.inHeadings - a.inHeadings || b.inText - a.inText)
+    .map(({ topic }) => topic);
+}
+
+function longName(path: string): string {
+  return path
+    .toLowerCase()
+    .replace(/^docs\//, '')
+    .replace(/\.md$/, '');
 }

@@ -1,7 +1,9 @@
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
+import { filesBelow } from '../../base/files-below.ts';
 import { packagePath } from '../../base/package-path.ts';
+import { referencePath } from '../../base/reference-path.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import { temporaryFolder } from '../../base/temporary-folder.ts';
 import { CONFIG_NAME } from '../../config/config-name.ts';
@@ -12,7 +14,6 @@ import { instructionsOf } from '../help/instructions.ts';
 import { labsCommand } from '../labs-command.ts';
 import { placeWorkspace, requireRoom } from './place-workspace.ts';
 import { addSdk, addTool, copyTemplate, writeTestFile } from './workspace-files.ts';
-import { GO_LAYOUTS } from './write-go-workspace.ts';
 
 const EXAMPLE = 'example.scenario.ts';
 
@@ -115,4 +116,56 @@ function writeInstructions(workspace: string, course: Course): void {
   const folder = join(workspace, 'instructions');
   mkdirSync(folder, { recursive: true });
   for (const [name, page] of instructionsOf(course)) writeFileSync(join(folder, `${name}.md`), page);
+}
+
+/** A year's layout of the handout, for which `labs init --go` has stubs. */
+export interface GoLayout {
+  /** The stub with which students begin. */
+  first: string;
+  /** Completes a copy of `templates/go`, so that an editor and `go vet` can compile it. */
+  complete(folder: string): void;
+}
+
+const GO_LAYOUTS: ReadonlyMap<string, GoLayout> = new Map([
+  ['2022', { first: 'src/raft/raft.go', complete: completeFor2022 }],
+  ['2026', { first: 'src/raft1/raft.go', complete: completeFor2026 }],
+]);
+
+/** The parts of the reference since 2025 that the course hands out, and that solve nothing. */
+const GIVEN_IN_2026 = [
+  'raftapi',
+  'tester1',
+  'kvtest1',
+  'kvsrv1/rpc',
+  'shardkv1/shardcfg',
+  'shardkv1/shardgrp/shardrpc',
+];
+
+const SAVE = `
+// Save stores Raft's state and the service's snapshot in one step.
+func (ps *Persister) Save(state, snapshot []byte) { ps.SaveStateAndSnapshot(state, snapshot) }
+`;
+
+function completeFor2022(folder: string): void {
+  copyFromReference('go', ['go.mod', 'labrpc', 'labgob', 'raft/persister.go'], folder);
+}
+
+function completeFor2026(folder: string): void {
+  rmSync(join(folder, 'src'), { recursive: true });
+  cpSync(packagePath('templates', 'go-2026'), folder, { recursive: true });
+  copyFromReference('go', ['labrpc', 'labgob'], folder);
+  copyFromReference('go-since-2025', ['go.mod', ...GIVEN_IN_2026], folder);
+  const persister = readFileSync(referencePath('go', 'src', 'raft', 'persister.go'), 'utf8');
+  writeFileSync(
+    join(folder, 'src', 'tester1', 'persister.go'),
+    persister.replace('package raft', 'package tester') + SAVE,
+  );
+  // With the module's real name, the code can move into the course's handout.
+  for (const path of filesBelow(folder).map((name) => join(folder, name)))
+    writeFileSync(path, readFileSync(path, 'utf8').replaceAll('6.824', '6.5840'));
+}
+
+function copyFromReference(reference: string, names: readonly string[], folder: string): void {
+  for (const name of names)
+    cpSync(referencePath(reference, 'src', name), join(folder, 'src', name), { recursive: true });
 }

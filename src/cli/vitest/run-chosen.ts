@@ -1,4 +1,7 @@
+import { resolve } from 'node:path';
+import { Chalk } from 'chalk';
 import { known } from '../../base/assert.ts';
+import { uniqueBy } from '../../base/group-by.ts';
 import { printNotes } from '../../base/print-notes.ts';
 import { CONFIG_NAME } from '../../config/config-name.ts';
 import { testsCalled } from '../../config/names.ts';
@@ -7,16 +10,22 @@ import { whereToStart } from '../../plan/not-begun.ts';
 import { type Plan, withOnlyTests } from '../../plan/plan.ts';
 import { runContext } from '../../plan/run-context.ts';
 import { asidesIn } from '../../report/asides.ts';
-import { causesOf } from '../../report/causes.ts';
-import { makeDocument, type ReportDocument } from '../../report/document.ts';
+import { causeHeading, causeText } from '../../report/cause-text.ts';
+import { type Cause, causesOf } from '../../report/causes.ts';
+import { type FailureReport, makeDocument, type ReportDocument } from '../../report/document.ts';
+import { reportText } from '../../report/formats/text.ts';
+import { type JudgedTest, judge } from '../../report/judgement.ts';
+import { placeIn } from '../../report/outcome-text.ts';
 import { MAX_TEXT_CHARS, presentable } from '../../report/presentable.ts';
 import { explainRound, layersOf } from '../../round/explain-round.ts';
 import { type Reuse, withReuse } from '../../round/reuse.ts';
+import { placesIn } from '../../submission/stack-map.ts';
+import { certaintyWords } from '../../testkit/lab-test/certainty.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
+import { raisedAt } from '../../testkit/lab-test/user-scenario.ts';
 import { noteLastRun } from '../last-run.ts';
 import { prepareRound } from '../run-tests/open-round.ts';
-import type { Outcome } from './messages.ts';
-import { outcomesFor, warningsIn } from './outcomes-for.ts';
+import type { Frame, Outcome } from './messages.ts';
 
 /** Gets the files that the builds have read. */
 type OnInputs = (files: readonly string[]) => void;
@@ -78,4 +87,74 @@ async function documentOf(plan: Plan, reuse: Reuse, onInputs: OnInputs): Promise
   const document = presentable(makeDocument(results, { ...context, layers }), MAX_TEXT_CHARS);
   printNotes('note', [...asidesIn(document), ...round.notesOn(document, context)]);
   return document;
+}
+
+const PLAIN = new Chalk({ level: 0 });
+
+const NOT_RUN = 'not run to the end, because of another failure';
+
+/** The judge's verdict on each test. Tests with one cause get the same error, which Vitest prints only once. */
+export function outcomesFor(
+  ids: readonly string[],
+  document: ReportDocument,
+  causes: readonly Cause[],
+): Record<string, Outcome> {
+  const { tests, exitCode } = judge(document);
+  const whole = (): Outcome => ({ verdict: 'failed', message: reportText(document, PLAIN), frames: [] });
+  const outcomeOf = (test: JudgedTest | undefined): Outcome => {
+    // Vitest has no word for "passes so far", and a run that was not made might have failed.
+    if (test?.verdict === 'passed')
+      return test.isCutShort ? { verdict: 'skipped', reason: NOT_RUN } : { verdict: 'passed' };
+    const isOwn = ({ id }: { id: string }): boolean => test?.runs.some((run) => run.id === id) ?? false;
+    const cause = causes.find((each) => each.severity === 'error' && each.outcomes.some(isOwn));
+    if (cause !== undefined) return { verdict: 'failed', message: messageOf(cause), frames: framesOf(cause.failure) };
+    if (test !== undefined && test.verdict !== 'skipped') return whole();
+    return { verdict: 'skipped', reason: test?.runs.find((run) => run.whyNoPort)?.whyNoPort ?? NOT_RUN };
+  };
+  const outcomes = new Map(
+    ids.map((id) => [id, outcomeOf(tests.find(({ runs }) => runs.some((run) => run.id === id)))]),
+  );
+  // A test that is not listed, such as a stand-in, may be the only one to fail.
+  if (exitCode !== 0 && ![...outcomes.values()].some(({ verdict }) => verdict === 'failed')) {
+    const [first] = [...ids.filter((id) => outcomes.get(id)?.verdict === 'skipped'), ...ids];
+    if (first !== undefined) outcomes.set(first, whole());
+  }
+  return Object.fromEntries(outcomes);
+}
+
+/** A line for each warning, with the command that explains it. */
+function warningsIn(causes: readonly Cause[]): string[] {
+  return causes.flatMap((cause, place) =>
+    cause.severity === 'warning' ? causeHeading(cause, PLAIN, undefined, `(labs explain ${place + 1})`) : [],
+  );
+}
+
+function messageOf(cause: Cause): string {
+  const { replay } = cause.failure;
+  return [causeText(cause, { paint: PLAIN }), ...(replay === '' ? [] : [`  replay    ${replay}`])].join('\n');
+}
+
+/** Editors mark the first frame. So proved places come first, and a guess says that it is one. */
+function framesOf(failure: FailureReport): Frame[] {
+  const { rootCause, stack, scenario } = failure;
+  const { excerpts = [], lines = [] } = rootCause ?? {};
+  const frameOf = (method: string, place: { file: string; line: number; column?: number | undefined }): Frame => ({
+    method,
+    file: resolve(place.file),
+    line: place.line,
+    column: Math.max(place.column ?? 1, 1),
+  });
+  const proved = [
+    raisedAt(failure),
+    rootCause?.place ?? placeIn(failure),
+    ...(failure.kind === 'crash' ? placesIn(stack.join('\n')) : []),
+  ];
+  const frames = [
+    ...proved.flatMap((place) => (place === undefined ? [] : frameOf('', place))),
+    ...[...excerpts, ...lines]
+      .slice(0, proved.some(Boolean) ? 0 : 1)
+      .map((place) => frameOf(certaintyWords('code', place), place)),
+    ...(scenario === undefined ? [] : [frameOf('', scenario)]),
+  ];
+  return uniqueBy(frames, ({ file, line }) => `${file}:${line}`);
 }

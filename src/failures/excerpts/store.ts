@@ -1,13 +1,20 @@
-import type { RecordedNode } from '../../testkit/lab-test/observed-run/run-record.ts';
+import { groupsOf } from '../../base/group-by.ts';
+import { showNumber, showTimes } from '../../base/show-number.ts';
+import type { RecordedNode, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { isOfSpeed } from '../explain/record-for.ts';
-import { requestsOf } from '../record/requests.ts';
+import { savingOf } from '../obligations/services/restored-state.ts';
+import { attemptsOf, groupName, requestsOf } from '../record/requests.ts';
+import { senderOf } from '../slice/messages.ts';
+import { fieldsIn } from '../slice/state.ts';
+import type { Trace } from '../slice/trace.ts';
+import type { Effect } from '../source/effects.ts';
 import { onlyAsks } from '../store/shard-groups.ts';
+import { describeMismatch, mismatchOf } from '../trail/replicas.ts';
 import type { Trail } from '../trail/trail.ts';
 import { hasHangingCall } from '../waits/call-waits.ts';
-import { ofLongestWait } from './longest-wait.ts';
-import type { Passage, PassagesByRole, Traced } from './passage.ts';
-import { ofRestore } from './restore.ts';
-import { refusalOf } from './service-lines.ts';
+import { timeOf } from '../waits/wait.ts';
+import { type Passage, type PassagesByRole, subjectOf, type Traced } from './passage.ts';
+import { mentions, refusalOf, serviceLinesIn } from './service-lines.ts';
 import { ofStall } from './stall.ts';
 import { ofKeyStory } from './wrong-value.ts';
 
@@ -70,4 +77,75 @@ function mayBeSlow({ failure, full }: Traced): boolean {
   const { run } = full.explanation;
   if (run.record.original === undefined) return isOfSpeed(failure);
   return !hasHangingCall(run) && (full.failure?.kind === 'performance' || failure.kind === 'liveness');
+}
+
+/** A line is worth quoting if a client has spent this share of the run there. */
+const SHARE_MIN = 0.25;
+/** Every busy client spends its time in RPCs. The course's tests of speed allow a little more than this for each. */
+const SLOW_RPC_MS = 30;
+
+/** The line at which a client has waited longest in all: a sleep, or an RPC. `isSleep` tells which. */
+function ofLongestWait(trace: Trace): (Passage & { isSleep: boolean }) | undefined {
+  const { run, program } = trace;
+  const waits = groupsOf(attemptsOf(run), ({ node }) => node).flatMap(([{ node }]) =>
+    trace.stepsOf(node).flatMap((step, at, steps) => {
+      const before = steps[at - 1];
+      if (before === undefined || before.returns) return [];
+      const message = step.told === 'reply' ? run.messageOf(step) : undefined;
+      const sleeps = step.told === 'timer' ? serviceLinesIn(trace, before) : [];
+      const sleep = sleeps.find(({ stmt }) => program.does(stmt, 'sleep') || /\bsleep\(/.test(stmt.text));
+      const { stmt } = (message ? senderOf(trace, message) : sleep) ?? {};
+      return stmt ? { node, stmt, ms: step.atMs - before.atMs, isSleep: message === undefined } : [];
+    }),
+  );
+  const [longest] = groupsOf(waits, ({ node, stmt }) => `${node} ${stmt.func.file}:${stmt.line}`)
+    .map((alike) => ({ ...alike[0], times: alike.length, ms: alike.reduce((sum, { ms }) => sum + ms, 0) }))
+    .sort((a, b) => b.ms - a.ms);
+  const { endMs, runEndMs } = run.record;
+  const tracedMs = run.step(run.record.code?.fullAt)?.atMs ?? endMs;
+  if (longest === undefined || longest.ms < SHARE_MIN * tracedMs) return undefined;
+  const { node, stmt, times, ms, isSleep } = longest;
+  if (!isSleep && ms < times * SLOW_RPC_MS) return undefined;
+  const whole = `${runEndMs === undefined && tracedMs === endMs ? 'the run’s' : 'the first'} ${showNumber(tracedMs / 1_000, 1)} s`;
+  const lead = `${run.name(node)} waits here ${showTimes(times)}, for ${showNumber(ms / 1_000, 1)} s of ${whole}`;
+  return { lead, subjects: [{ file: stmt.func.file, line: stmt.line }], isSleep };
+}
+
+/** The first variable that differs after a restore, with the lines that have read and written the snapshot. */
+function ofRestore(trace: Trace, { divergences, marks, operation, key }: Trail): Passage[] {
+  const { run, code, program } = trace;
+  const end = operation?.end ?? Number.POSITIVE_INFINITY;
+  // A key may have come from any group, but an admin's operation depends only on the group that it has called.
+  const called = key === undefined ? operation?.requests.map(({ to }) => groupName(run, to)) : undefined;
+  const matters = ({ event, node }: RecordedStep) => event < end && (called?.includes(groupName(run, node)) ?? true);
+  const divergence = divergences.find(({ odd: { restore } }) => restore !== undefined && matters(restore));
+  const restore = divergence?.odd.restore;
+  if (divergence === undefined || restore === undefined) return [];
+  const mismatch = mismatchOf(code, divergence, marks);
+  const names = fieldsIn(divergence.variable.slice(divergence.variable.length > 1 ? 1 : 0)).map((each) =>
+    each.slice(1),
+  );
+  const lineIn = (step: RecordedStep | undefined, effect: Effect) => {
+    const all = serviceLinesIn(trace, step);
+    const coder = all.findLast(({ stmt }) => program.does(stmt, effect));
+    const own = all.filter(({ stmt }) => stmt.func === coder?.stmt.func);
+    const naming = own.findLast(({ stmt }) => names.some((name) => mentions(stmt, name)));
+    return { line: naming ?? coder, isNamed: naming !== undefined };
+  };
+  const [read, saved] = [lineIn(restore, 'decode'), lineIn(savingOf(run, restore), 'encode')];
+  const what = `${run.name(restore.node)} ${restore.isRestart ? 'restarts' : 'gets a snapshot'} at ${timeOf(run, restore.event)}`;
+  const sentence = `${what}; ${describeMismatch(divergence, mismatch)}`;
+  // A service may ignore the snapshot, or have an encoding of its own. Without a decoder, the encoder is no suspect.
+  const other = read.line ? undefined : serviceLinesIn(trace, restore).at(-1);
+  if (other) return [{ lead: `${sentence}. That step runs this line`, subjects: [subjectOf(other)], isAside: true }];
+  return (saved.isNamed ? [read, saved] : [saved, read])
+    .flatMap(({ line }) => line ?? [])
+    .map((line, at) => {
+      const here = `The snapshot is ${line === read.line ? 'read' : 'written'} here`;
+      return {
+        lead: at === 0 ? `${sentence}. ${here}` : here,
+        // The values of these lines are whole snapshots.
+        subjects: [{ ...subjectOf(line), execution: undefined }],
+      };
+    });
 }

@@ -1,8 +1,7 @@
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { KeyEvent } from '../obligations/key-event.ts';
 import { proofOf } from '../obligations/key-events.ts';
-import type { ToldFailure } from '../obligations/obligation.ts';
-import { namedIn } from '../obligations/obligation.ts';
+import { namedIn, type ToldFailure } from '../obligations/obligation.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { touchesOf } from '../trail/touches.ts';
 import { storedConfiguration, type Trail, trailOf } from '../trail/trail.ts';

@@ -14,8 +14,7 @@ import { copiesOf } from '../trail/touches.ts';
 import type { Entry } from '../trail/trail.ts';
 import { timeOf } from '../waits/wait.ts';
 import type { Carrier } from './carrier.ts';
-import type { Write } from './find-variables.ts';
-import { stringsIn } from './find-variables.ts';
+import { stringsIn, type Write } from './find-variables.ts';
 import type { KeyChange, KeyStory } from './key-story.ts';
 import { groupLabel } from './shard-groups.ts';
 

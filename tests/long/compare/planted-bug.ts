@@ -3,7 +3,7 @@ import { SYSTEM_BUGS } from '../../../reference/planted-bugs/systems/index.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { find } from '../../../src/cli/compare/compare-choice.ts';
 import { runOnSeeds } from '../../../src/cli/compare/compare-systems.ts';
-import { planOfBug, runPlantedBug } from '../../../src/cli/compare/run-planted-bug.ts';
+import { planOfBug, runPlantedBug } from '../../../src/cli/compare/run-compare.ts';
 import type { SystemBug } from '../../../src/compare/system-bug.ts';
 import { SYSTEMS } from '../../../src/compare/systems/registry.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';

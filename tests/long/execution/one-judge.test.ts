@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { known } from '../../../src/base/assert.ts';
 import { exitCodeOf } from '../../../src/base/exit-code.ts';
-import { openProject } from '../../../src/cli/ui/open-project.ts';
+import { openProject } from '../../../src/cli/ui/run-ui.ts';
 import type { ReportDocument } from '../../../src/report/document.ts';
 import { reportSchema } from '../../../src/report/schema.ts';
 import { partOf } from '../../../src/testkit/lab-test/lab-test.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { known } from '../../../src/base/assert.ts';
 import { referencePath } from '../../../src/base/reference-path.ts';
-import { openProject } from '../../../src/cli/ui/open-project.ts';
+import { openProject } from '../../../src/cli/ui/run-ui.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
 import type { ReportDocument } from '../../../src/report/document.ts';
 import { bugsOf } from '../../../src/selfcheck/planted-bug.ts';

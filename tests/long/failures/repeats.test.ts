@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
-import { openProject } from '../../../src/cli/ui/open-project.ts';
+import { openProject } from '../../../src/cli/ui/run-ui.ts';
 import { studentState } from '../../../src/ui/student/student-state.ts';
 import { Tester } from '../../../src/ui/student/tester.ts';
 import { labs } from '../../cli/in-process.ts';

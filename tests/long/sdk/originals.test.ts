@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { RandomStream } from '../../../src/base/random.ts';
 import { GoHost } from '../../../src/harness/nodes/go/go-host.ts';
 import { World } from '../../../src/harness/world.ts';
-import { layOut } from '../../../src/labs/mapreduce/lay-out.ts';
+import { layOut } from '../../../src/labs/mapreduce/cluster.ts';
 import type { LabTree } from '../../../src/submission/go/go-target.ts';
 import { findLabTree } from '../../../src/submission/go/lab-tree.ts';
 import { loadGo } from '../../../src/submission/go/load-go.ts';

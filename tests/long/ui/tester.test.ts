@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { openProject } from '../../../src/cli/ui/open-project.ts';
+import { openProject } from '../../../src/cli/ui/run-ui.ts';
 import { unbuiltRun } from '../../../src/execution/unbuilt-run.ts';
 import type { Status } from '../../../src/pages/student-data.ts';
 import { caveatOf } from '../../../src/ui/student/caveat.ts';

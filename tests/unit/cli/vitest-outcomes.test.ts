@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { outcomesFor } from '../../../src/cli/vitest/outcomes-for.ts';
+import { outcomesFor } from '../../../src/cli/vitest/run-chosen.ts';
 import { causesOf } from '../../../src/report/causes.ts';
 import { documentOf, failure, part, run } from '../report/nasty-document.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { StalledTests } from '../../../src/execution/schedule/stalled-tests.ts';
+import { StalledTests } from '../../../src/execution/schedule/stop-rule.ts';
 import type { LabTest } from '../../../src/testkit/lab-test/lab-test.ts';
 import { EMPTY_RUN, type RunResult } from '../../../src/verdict/run-result.ts';
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { EDITION } from '../../../src/base/edition.ts';
 import { parseToken } from '../../../src/execution/token.ts';
-import { Corpus } from '../../../src/failures/fuzz/corpus.ts';
+import { Corpus } from '../../../src/failures/fuzz/fuzz.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
 import { folderWith } from '../../cli/labs.ts';
 

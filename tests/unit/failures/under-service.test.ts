@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { failureOfOriginal } from '../../../src/failures/explain/failure-of-original.ts';
+import { failureOfOriginal } from '../../../src/failures/explain/explain-run.ts';
 import { misplacedEntries } from '../../../src/failures/obligations/raft/entry-indices.ts';
 import { divergencesOf } from '../../../src/failures/trail/replicas.ts';
 import { seriesOf } from '../../../src/failures/waits/exchange.ts';

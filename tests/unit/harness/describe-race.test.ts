@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { describeRace } from '../../../src/harness/nodes/go/races/describe-race.ts';
-import { sourceNames } from '../../../src/submission/go/instrument/source-names.ts';
+import { sourceNames } from '../../../src/submission/go/instrument/instrument.ts';
 
 const SOURCE = `func (rf *Raft) termAt(index int) int {
 	entry := rf.log[index]

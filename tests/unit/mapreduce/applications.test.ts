@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sequentialRun } from '../../../src/labs/mapreduce/sequential-run.ts';
+import { sequentialRun } from '../../../src/labs/mapreduce/cluster.ts';
 import { inputTexts } from '../../../src/labs/mapreduce/texts.ts';
 import { APPLICATIONS, type ApplicationName } from '../../../src/sdk/programs/applications.ts';
 

@@ -2,12 +2,11 @@ import { expect, test } from 'vitest';
 import { CodeOfRun } from '../../../src/failures/own-code/code-of-run.ts';
 import { parsePath } from '../../../src/failures/own-code/variable.ts';
 import { entryOf } from '../../../src/harness/nodes/variables/line-log.ts';
-import { changeRows } from '../../../src/questions/change-rows.ts';
+import { changeRows, VariableName } from '../../../src/questions/change-rows.ts';
 import { foldRows } from '../../../src/questions/fold-rows.ts';
 import { nodesCalled } from '../../../src/questions/row.ts';
 import { rpcRows } from '../../../src/questions/rpc-rows.ts';
 import { stepSearch } from '../../../src/questions/search-steps.ts';
-import { VariableName } from '../../../src/questions/variable-name.ts';
 import { hasWords, searchable, wordsIn } from '../../../src/questions/words.ts';
 import { RecordedRun } from '../../../src/testkit/lab-test/observed-run/recorded-run.ts';
 

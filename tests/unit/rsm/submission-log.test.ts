@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { SubmissionLog } from '../../../src/labs/rsm/submission-log.ts';
+import { SubmissionLog } from '../../../src/labs/rsm/cluster.ts';
 import { verdict } from '../labs/raft-events.ts';
 
 /** Requests to add one, one after the other, with the sums that they returned; undefined: it failed. */

@@ -17,13 +17,202 @@ import {
 } from '../../../harness/nodes/go/hooks/hooks.ts';
 import { CALLED, CALLED_BITS, SIGNAL } from '../../../harness/nodes/go/races/signals.ts';
 import { mapSections, Reader, SECTION, Writer } from '../../../harness/nodes/go/wasm-format.ts';
-import { extend, OP, writeConstant } from '../rewrite/wasm-instructions.ts';
+import { CALL } from '../rewrite/go-function.ts';
+import { extend, has, numberAt, OP, skip, writeConstant } from '../rewrite/wasm-instructions.ts';
 import { FunctionCode, type HookPlan, type Insertion, type ModuleCode } from './function-code.ts';
-import { STACK_GLOBAL } from './memory-uses.ts';
+import type { ListedInstruction } from './listing.ts';
+import { memoryUses, STACK_GLOBAL } from './memory-uses.ts';
 import { readFunctions } from './module-functions.ts';
-import { lineHooks, storeHooks } from './own-code-hooks.ts';
 import { accessHooks, callHooks, copiesBytes, hookedCallers, wayOf } from './race-hooks.ts';
-import { sourceNames } from './source-names.ts';
+
+/** Instructions of one line that follow each other, and that no jump leads between. */
+export interface PartOfLine {
+  /** As of a site. */
+  place: string;
+  /** Position of the first instruction. */
+  at: number;
+  /** Does it call, store, jump, return, or go on after a call? */
+  acts: boolean;
+  /** Is it the panic after a failed check? */
+  fails: boolean;
+  /** Position of the `if` with which it ends, unless that only checks an index or the like. */
+  branch?: number;
+}
+
+/** An instruction outside of any `if`. @see GoFunction for the pieces of a function */
+interface Outer extends Pick<ListedInstruction, 'pc' | 'op' | 'operand'> {
+  at: number;
+  /** Of an `if` that jumps: the address of the target. */
+  target: number | undefined;
+}
+
+const FAILED_CHECK = /^runtime\.(go)?[pP]anic(Index|Slice|Bounds|Extend|divide|shift|dottype|makeslice)/;
+const ACTS = /^(Call|CallIndirect|Br|Return|Nop)$/;
+
+function partsOfLines(code: FunctionCode): PartOfLine[] {
+  const pieces = piecesOf(code);
+  const fails = (piece: readonly Outer[] = []) =>
+    piece.some(({ op, operand }) => op === 'Call' && FAILED_CHECK.test(operand));
+  const failing = new Set(pieces.filter(fails).flatMap((piece) => piece.map(({ pc }) => pc)));
+  const stores = new Set(memoryUses(code).flatMap(({ at, isWrite }) => (isWrite ? [at] : [])));
+  const parts: PartOfLine[] = [];
+  for (const [number, piece] of pieces.entries()) {
+    const branch = piece.findLast(({ target }) => target !== undefined);
+    // The other way of a branch is a jump right after it, or the next piece.
+    const jump = branch && piece.find(({ at, op }) => at > branch.at && op === 'I32Const');
+    const otherWayFails =
+      jump === undefined ? fails(pieces[number + 1]) : failing.has(numberAt(code.body, jump.at + 1));
+    const isCheck = branch !== undefined && (failing.has(branch.target ?? -1) || otherWayFails);
+    const call = pieces[number - 1]?.findLast(({ op }) => op !== 'BrIf');
+    const caller = call?.op.startsWith('Call') ? code.siteAt(call.at).place : undefined;
+    const isPanic = fails(piece);
+    let part: PartOfLine | undefined;
+    for (const instruction of piece) {
+      const { at, op } = instruction;
+      const { place } = code.siteAt(at);
+      if (part?.place !== place)
+        parts.push((part = { place, at, acts: instruction === piece[0] && place === caller, fails: isPanic }));
+      if (instruction === branch && !isCheck) part.branch = at;
+      part.acts ||= part.branch !== undefined || stores.has(at) || (ACTS.test(op) && !(isCheck && op === 'Br'));
+    }
+  }
+  return parts;
+}
+
+function piecesOf({ body, listed }: FunctionCode): Outer[][] {
+  const instructions = [...listed];
+  const pieces: Outer[][] = [[]];
+  let depth = 0;
+  const first = instructions.findIndex(([at]) => body[at] === OP.brTable) + 1;
+  for (let position = first; position < instructions.length; position++) {
+    const [at, instruction] = instructions[position]!;
+    const op = body[at];
+    if (op === OP.end && depth === 0) pieces.push([]);
+    else if (op === OP.end) depth--;
+    else if (depth === 0) {
+      const [constant, jump] = [instructions[position + 1], instructions[position + 2]];
+      const jumps = op === OP.if && constant?.[1].op === 'I32Const' && jump?.[1].op === 'Br';
+      const target = jumps ? numberAt(body, constant[0] + 1) : undefined;
+      pieces.at(-1)?.push({ pc: instruction.pc, op: instruction.op, operand: instruction.operand, at, target });
+    }
+    if (op === OP.if) depth++;
+  }
+  return pieces;
+}
+
+/** `rf.mu`, `*p`, `rf.nextIndex[peer]` */
+const NAME = String.raw`\*?[A-Za-z_]\w*(?:\.\w+|\[[^\]]*\])*`;
+const LINE_CHARS_MAX = 400;
+
+/** Statements that write to a variable, and calls that do. */
+const WRITTEN = [
+  String.raw`(?:^|[{;]|\bif|\bfor|\bcase)\s*(${NAME}(?:, ${NAME})*)\s*(?:\+\+|--|[-+*/%|&^]?=(?!=))`,
+  String.raw`\b(?:delete|copy|close|clear|sort\.\w+|slices\.Sort\w*)\((${NAME})`,
+  String.raw`\batomic\.\w+\(&(${NAME})`,
+  String.raw`\.Call\(.*, &?(${NAME})\)`,
+  String.raw`(${NAME})\.(?:Intn|Int31n?|Int63n?|Float64)\(`,
+  String.raw`&(${NAME})\)`,
+].map((source) => new RegExp(source));
+/** `src/sdk/go/prepare/holds.go` */
+const SITE = /(?<!defer )labsnode\.At\("([^"]*)"\)/;
+const DECLARED = /^func\s+(?:\([^()]*\)\s*)?([^\s([]+)/;
+const LOCKED = new RegExp(String.raw`(?<![\w.\]])(${NAME})\.(?:Try)?R?Lock\(\)`);
+
+/**
+ * The names that the student's lines give to what they write and to what they lock. A report needs them for local
+ * variables, which have no names in the module.
+ *
+ * @param files import path → the text that was compiled.
+ */
+export function sourceNames(files: ReadonlyMap<string, string>): CodeMap['names'] {
+  const names = {
+    written: {} as Record<string, string>,
+    locked: {} as Record<string, string>,
+    declared: {} as Record<string, string>,
+    held: {} as Record<string, string>,
+  };
+  for (const [file, text] of files) {
+    for (const [index, whole] of text.split('\n').entries()) {
+      const line = whole.slice(0, LINE_CHARS_MAX).replace(/\/\/.*/, '');
+      const written = WRITTEN.map((pattern) => pattern.exec(line)?.[1]).find((name) => name !== undefined);
+      const locked = LOCKED.exec(line)?.[1];
+      const declared = DECLARED.exec(line)?.[1];
+      const held = SITE.exec(line)?.[1] ?? (/\bfunc\b.*\{\s*$/.test(line) ? '' : undefined);
+      if (held !== undefined) names.held[`${file}:${index + 1}`] = held;
+      if (declared !== undefined) names.declared[`${file}:${index + 1}`] = declared;
+      if (written !== undefined) names.written[`${file}:${index + 1}`] = written;
+      if (locked !== undefined) names.locked[`${file}:${index + 1}`] = locked;
+    }
+  }
+  return names;
+}
+
+/** Functions of the library that write through one of their first arguments. */
+const WRITES_FOR_CALLER =
+  /^runtime\.(map(assign|delete|clear)|memmove|memclr|typed(memmove|memclr|slicecopy)|closechan|chansend|chanrecv|selectnb)|^(sync_atomic|internal_runtime_atomic)\.(\w+\.)?(Store|Add|And|Or|Swap|CompareAndSwap)|^(sort|slices|container_\w+)\.|[sS]ync\.__(HashTrie)?Map.*\.(Store|Swap|Delete|LoadOr|LoadAnd|CompareAnd)|\.Decode$|\.Unmarshal$/;
+/** Such a function may write through so many words of its arguments. */
+const ARGUMENT_WORDS = 3;
+/** Files of which no store is a variable of the student, also where they are inlined. */
+const HIDDEN = /(^|\/)(labs\w*|sync|runtime)\/[^/]*$|\/labs_[^/]*$/;
+
+/** The compiler's function for a `go` statement. Its line would seem to run again in the new goroutine. */
+const STARTS_GOROUTINE = /\.gowrap\d+$/;
+
+function isOwn({ code, isCanary }: FunctionCode): boolean {
+  return code === CODE.own && !isCanary;
+}
+
+/**
+ * A hook wherever another line of the student begins, wherever a jump or a return from a call arrives, and at each branch.
+ * The optimiser moves loads and checks far from their statement, so a part of a line with nothing else gets no hook.
+ */
+const lineHooks: HookPlan = (code, addSite) => {
+  if (!isOwn(code)) return [];
+  const header = code.siteAt(code.listed.keys().next().value ?? 0).place;
+  const parts = partsOfLines(code);
+  const acting = new Set(parts.flatMap(({ place, acts, fails }) => (acts && !fails ? [place] : [])));
+  const hook = (at: number, line: NonNullable<Site['line']>): Insertion => {
+    const operand = addSite({ ...code.siteAt(at), line });
+    return { at: besideCall(code.body, at), hook: 'line', operand, hasValue: false };
+  };
+  return parts.flatMap(({ place, at, acts, fails, branch }) => {
+    if (place === '' || (place === header && STARTS_GOROUTINE.test(code.name)) || (!acts && acting.has(place)))
+      return [];
+    return [
+      hook(at, place === header ? 'first' : fails ? 'panic' : 'later'),
+      ...(branch === undefined || place === header ? [] : [hook(branch, 'branch')]),
+    ];
+  });
+};
+
+/** The rewrite knows a call by its first instructions, and the `nop`s before them. A hook among these moves to the `call` itself. */
+function besideCall(body: Uint8Array, at: number): number {
+  let start = has(body, at - 2, CALL.push) ? at - 2 : at;
+  while (body[start] === OP.nop) start++;
+  const enter = skip(body, start + CALL.push.length);
+  return has(body, start, CALL.push) && has(body, enter, CALL.enter) ? enter + CALL.enter.length - 1 : at;
+}
+
+/** A hook at each store of the student's functions, and at each call with which they let the library write. */
+const storeHooks: HookPlan = (code, addSite) => {
+  if (!isOwn(code)) return [];
+  const isShown = (at: number) => !HIDDEN.test(code.listed.get(at)?.file ?? '');
+  const stores = memoryUses(code)
+    .filter(({ at, isWrite }) => isWrite && isShown(at))
+    .map(({ at, addressAt, offset, size }): Insertion => {
+      const operand = addSite({ ...code.siteAt(at), access: { offset, size, isWrite: true } });
+      return { at: addressAt, hook: 'store', operand, hasValue: true };
+    });
+  const calls = code.calls.flatMap((at): Insertion[] => {
+    const name = code.callees[numberAt(code.body, at + 1)]?.name ?? '';
+    if (!WRITES_FOR_CALLER.test(name)) return [];
+    // A copy only reads through the argument after its destination.
+    const words = name === 'runtime.memmove' ? 1 : name.startsWith('runtime.typed') ? 2 : ARGUMENT_WORDS;
+    const operand = addSite({ ...code.siteAt(at), words, removes: /^runtime\.map(delete|clear)/.test(name) });
+    return [{ at, hook: 'store', operand, hasValue: false }];
+  });
+  return [...stores, ...calls];
+};
 
 /** Hooks at the same position stand in this order. A plan sees the watched functions, and the {@link hookedCallers}. */
 const PLANS: readonly HookPlan[] = [lineHooks, storeHooks, accessHooks, callHooks];

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { decideLateness } from '../../../../src/class/grades/late-policy.ts';
+import { decideLateness } from '../../../../src/class/grades/judge-lateness.ts';
 import type { LatePolicy } from '../../../../src/class/record/grade-spec.ts';
 import { checkProperty } from '../../../property.ts';
 

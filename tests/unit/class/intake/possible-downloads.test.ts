@@ -1,8 +1,8 @@
 import { join, relative } from 'node:path';
 import { expect, test } from 'vitest';
+import { openPossibleDownloads } from '../../../../src/class/intake/collect-class.ts';
 import { findOwners } from '../../../../src/class/intake/find-owners.ts';
 import { findSubmissions } from '../../../../src/class/intake/find-submissions.ts';
-import { openPossibleDownloads } from '../../../../src/class/intake/possible-downloads.ts';
 import { joinRosters } from '../../../../src/class/people/join-rosters.ts';
 import { readRoster } from '../../../../src/class/people/roster.ts';
 import type { ClassEntry } from '../../../../src/class/record/journal-record.ts';
