@@ -4,7 +4,7 @@
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Command } from 'commander';
-import { EXIT } from '../dist/base/exit-code.js';
+import { EXIT } from '../dist/base/errors.js';
 import { temporaryFolder } from '../dist/base/temporary-folder.js';
 import { wholeNumber } from '../scripts/whole-number.mjs';
 import { chosenClone, userPath } from './bugs/chosen-clone.mjs';

@@ -6,10 +6,9 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { LabsError } from '../dist/base/errors.js';
-import { EXIT } from '../dist/base/exit-code.js';
+import { EXIT, LabsError } from '../dist/base/errors.js';
 import { packagePath } from '../dist/base/package-path.js';
-import { lossesOf } from '../dist/class/grades/lost-points.js';
+import { lossesOf } from '../dist/class/grades/adjusted-points.js';
 import { userPath } from './bugs/chosen-clone.mjs';
 import { sized } from './sized.mjs';
 import { LABS } from './time-command.mjs';

@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Argument, Command } from 'commander';
-import { EXIT } from '../dist/base/exit-code.js';
+import { EXIT } from '../dist/base/errors.js';
 import { packagePath } from '../dist/base/package-path.js';
 import { temporaryFolder } from '../dist/base/temporary-folder.js';
 import { withChange } from '../scripts/line-changes.mjs';

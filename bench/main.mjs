@@ -1,6 +1,5 @@
 // npm run bench -- [--smallest] NAME [WORD…] runs a benchmark. README.md describes them.
-import { LabsError } from '../dist/base/errors.js';
-import { EXIT } from '../dist/base/exit-code.js';
+import { EXIT, LabsError } from '../dist/base/errors.js';
 import { printError } from '../dist/cli/print-error.js';
 import { BENCHMARKS } from './benchmarks.mjs';
 

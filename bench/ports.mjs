@@ -3,10 +3,9 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command } from 'commander';
-import { LabsError } from '../dist/base/errors.js';
-import { EXIT } from '../dist/base/exit-code.js';
+import { EXIT, LabsError } from '../dist/base/errors.js';
 import { temporaryFolder } from '../dist/base/temporary-folder.js';
-import { findLabTree } from '../dist/submission/go/lab-tree.js';
+import { findLabTree } from '../dist/submission/go/go-target.js';
 import { wholeNumber } from '../scripts/whole-number.mjs';
 import { chosenClone, userPath } from './bugs/chosen-clone.mjs';
 import { writeReferenceSubjects } from './bugs/reference-subjects.mjs';

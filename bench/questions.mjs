@@ -4,8 +4,7 @@
 import { cpSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { Command } from 'commander';
-import { LabsError } from '../dist/base/errors.js';
-import { EXIT } from '../dist/base/exit-code.js';
+import { EXIT, LabsError } from '../dist/base/errors.js';
 import { packagePath } from '../dist/base/package-path.js';
 import { temporaryFolder } from '../dist/base/temporary-folder.js';
 import { loadReference } from '../dist/selfcheck/load-reference.js';

@@ -3,8 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Command, Option } from 'commander';
-import { LabsError } from '../dist/base/errors.js';
-import { EXIT } from '../dist/base/exit-code.js';
+import { EXIT, LabsError } from '../dist/base/errors.js';
 import { packagePath } from '../dist/base/package-path.js';
 import { temporaryFolder } from '../dist/base/temporary-folder.js';
 import { chosenClone, userPath } from './bugs/chosen-clone.mjs';

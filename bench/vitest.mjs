@@ -2,8 +2,7 @@
 import { appendFileSync, cpSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command } from 'commander';
-import { LabsError } from '../dist/base/errors.js';
-import { EXIT } from '../dist/base/exit-code.js';
+import { EXIT, LabsError } from '../dist/base/errors.js';
 import { packagePath } from '../dist/base/package-path.js';
 import { temporaryFolder } from '../dist/base/temporary-folder.js';
 import { runInit } from '../dist/cli/init/run-init.js';

@@ -6,8 +6,7 @@ import { join } from 'node:path';
 import { labsVersion } from '../dist/base/labs-version.js';
 import { packTool } from '../dist/cli/pack-tool.js';
 import { loadSystemBugs } from '../dist/compare/system-bug.js';
-import { ruleOffOf } from '../dist/lectures/play-question.js';
-import { recordQuestion } from '../dist/lectures/record-question.js';
+import { recordQuestion, ruleOffOf } from '../dist/lectures/play-question.js';
 import { recordingPath } from '../dist/lectures/recordings.js';
 import { LECTURES } from '../dist/lectures/registry.js';
 

@@ -10,8 +10,7 @@ import { autograderSettings } from '../src/cli/export/autograder-settings.ts';
 import { gradeSpecFor } from '../src/cli/grade/grade-spec-for.ts';
 import { configJsonSchema } from '../src/config/schema.ts';
 import { makePlan } from '../src/plan/make-plan.ts';
-import { runsOf } from '../src/plan/plan.ts';
-import { runContext } from '../src/plan/run-context.ts';
+import { runContext, runsOf } from '../src/plan/plan.ts';
 import { folderWith } from './cli/labs.ts';
 
 const deadline = '2026-10-01T23:59:00Z';

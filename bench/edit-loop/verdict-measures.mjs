@@ -1,8 +1,7 @@
 // The measures of the two verdicts. Each part of a solution is a command of its own.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { LabsError } from '../../dist/base/errors.js';
-import { EXIT } from '../../dist/base/exit-code.js';
+import { EXIT, LabsError } from '../../dist/base/errors.js';
 import { withChange } from '../../scripts/line-changes.mjs';
 import { drawMutants } from '../bugs/draw-mutants.mjs';
 import { courseGoTests } from '../course-go-test.mjs';

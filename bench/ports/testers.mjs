@@ -1,11 +1,11 @@
 // Both testers yield a verdict for each pair that they are given.
 
 import { join, resolve } from 'node:path';
-import { EXIT } from '../../dist/base/exit-code.js';
+import { EXIT } from '../../dist/base/errors.js';
 import { packagePath } from '../../dist/base/package-path.js';
 import { planRuns } from '../../dist/execution/plan.js';
 import { loadCode } from '../../dist/round/load-code.js';
-import { findLabTree, folderOf } from '../../dist/submission/go/lab-tree.js';
+import { findLabTree, folderOf } from '../../dist/submission/go/go-target.js';
 import { concernsOneLab } from '../../dist/verdict/build-errors.js';
 import { LabsProcess } from '../bugs/labs-process.mjs';
 import { workspaceOf } from '../bugs/read-subjects.mjs';

@@ -1,6 +1,5 @@
 import { join } from 'node:path';
-import { LabsError } from '../../dist/base/errors.js';
-import { EXIT } from '../../dist/base/exit-code.js';
+import { EXIT, LabsError } from '../../dist/base/errors.js';
 import { groupBy } from '../../dist/base/group-by.js';
 import { courseGoTests } from '../course-go-test.mjs';
 import { Student } from '../edit-loop/student.mjs';

@@ -1,4 +1,17 @@
-import { EXIT } from './exit-code.ts';
+import { labsVersion } from './labs-version.ts';
+
+/** The exit codes on which scripts and CI rely. `docs/troubleshooting.md` lists them. */
+export const EXIT = { passed: 0, failed: 1, usage: 2, harness: 3, inconclusive: 4 } as const;
+
+/** The exit code for the statuses of several runs. A fault of the harness counts first, then a failure, then doubt. */
+export function exitCodeOf(statuses: Iterable<string>): number {
+  const others = new Set(statuses);
+  if (others.has('harness-error')) return EXIT.harness;
+  others.delete('passed');
+  if (others.size === 0) return EXIT.passed;
+  others.delete('inconclusive');
+  return others.size === 0 ? EXIT.inconclusive : EXIT.failed;
+}
 
 /** A place in the user's code that an error is about. */
 export interface ErrorPlace {
@@ -53,4 +66,17 @@ export function orError<Result>(work: () => Result): Result | LabsError {
     if (error instanceof LabsError) return error;
     throw error;
   }
+}
+
+/** @throws LabsError if the contents of a file have a later version than `latest`. Such a file is not damaged. */
+export function refuseNewer(path: string, contents: unknown, latest: number): void {
+  const version = (contents as { version?: unknown } | null)?.version;
+  if (typeof version !== 'number' || version <= latest) return;
+  throw new LabsError(
+    'newer-format',
+    `${path} is in version ${version} of its file format, but labs ${labsVersion()} reads only up to version ${latest}`,
+    {
+      hint: 'a later version of labs wrote it: update labs',
+    },
+  );
 }

@@ -4,10 +4,9 @@ import { tmpdir } from 'node:os';
 import { dirname, relative, resolve } from 'node:path';
 import { cacheHome } from './cache-home.ts';
 import { childEnvironment } from './child-environment.ts';
-import { LabsError } from './errors.ts';
-import { EXIT } from './exit-code.ts';
-import { isOutside } from './is-outside.ts';
+import { EXIT, LabsError } from './errors.ts';
 import { orElse } from './or-else.ts';
+import { isOutside } from './paths.ts';
 
 /** The message of a shortage and its remedy, as they cross to another process. */
 export interface Trouble {

@@ -1,8 +1,8 @@
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { decodeText } from './decode-text.ts';
 import { LabsError } from './errors.ts';
+import { shownPath } from './paths.ts';
 import { showNumber } from './show-number.ts';
-import { shownPath } from './shown-path.ts';
 
 const MB = 1_000_000;
 

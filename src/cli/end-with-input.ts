@@ -1,4 +1,4 @@
-import { EXIT } from '../base/exit-code.ts';
+import { EXIT } from '../base/errors.ts';
 
 /** A caller in `src/api` keeps our input open for as long as somebody waits for the results. */
 export function endWithInput(): void {

@@ -1,6 +1,5 @@
 import { fstatSync, readlinkSync, writeFileSync } from 'node:fs';
-import { LabsError } from '../base/errors.ts';
-import { EXIT } from '../base/exit-code.ts';
+import { EXIT, LabsError } from '../base/errors.ts';
 import { machineTrouble } from '../base/machine-trouble.ts';
 import { orElse } from '../base/or-else.ts';
 import { BeyondLimit } from '../base/read-input.ts';

@@ -1,11 +1,10 @@
 import { isAbsolute } from 'node:path';
 import { labsVersion } from '../base/labs-version.ts';
-import { realPath } from '../base/real-path.ts';
-import { shownPath } from '../base/shown-path.ts';
+import { realPath, shownPath } from '../base/paths.ts';
 import { type PlannedReports, styleOf } from '../plan/plan-reports.ts';
 import type { Workspace } from '../plan/workspace.ts';
 import type { ReportDocument } from '../report/document.ts';
-import type { ReportFacts } from '../report/facts.ts';
+import type { ReportFacts } from '../report/format.ts';
 import { renderReport } from '../report/registry.ts';
 import { checkOutput, writeOutput } from './output-file.ts';
 

@@ -1,6 +1,6 @@
 import { assert } from '../base/assert.ts';
 import { checkLinearizable } from '../checker/check-linearizable.ts';
-import { describeValue } from '../checker/describe.ts';
+import { describeValue } from '../checker/history.ts';
 import type { Vocabulary } from '../checker/level.ts';
 import { OBJECTS } from '../checker/objects.ts';
 import { LEVELS } from '../checker/registry.ts';

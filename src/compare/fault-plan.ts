@@ -1,7 +1,6 @@
 import type { SimNode } from '../harness/nodes/sim-node.ts';
 import type { Cluster } from '../testkit/servers/cluster.ts';
-import type { Deployment } from './deployment.ts';
-import type { DeployedSystem, FaultClass } from './system.ts';
+import type { DeployedSystem, Deployment, FaultClass } from './system.ts';
 
 export interface FaultContext {
   deployment: Deployment;

@@ -6,13 +6,12 @@ import type { World } from '../harness/world.ts';
 import type { Request } from '../sdk/baseline.ts';
 import { Cluster } from '../testkit/servers/cluster.ts';
 import { readBlockTree } from './block-tree.ts';
-import type { Deployment } from './deployment.ts';
 import { Load } from './load.ts';
 import { isChange, type Measured } from './measurements.ts';
 import { probeCosts, probeRecovery, type QuietSystem } from './probe.ts';
 import { hasBursts, type RunPlan, USUAL_MS } from './run-plan.ts';
 import { SpinGuard } from './spin-guard.ts';
-import type { DeployedSystem } from './system.ts';
+import type { DeployedSystem, Deployment } from './system.ts';
 import type { Setting, SystemRun } from './system-run.ts';
 
 /** Time after the last request in which answers may still arrive, ms. */

@@ -1,10 +1,9 @@
 import type { Host } from '../harness/nodes/host.ts';
 import { VmHost } from '../harness/nodes/vm-host.ts';
 import { World } from '../harness/world.ts';
-import { Deployment } from './deployment.ts';
 import { RunDriver } from './run-driver.ts';
 import type { RunPlan } from './run-plan.ts';
-import type { System } from './system.ts';
+import { Deployment, type System } from './system.ts';
 import type { SystemRun } from './system-run.ts';
 import type { Topology } from './topology.ts';
 

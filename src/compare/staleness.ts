@@ -1,6 +1,5 @@
 import { groupBy } from '../base/group-by.ts';
-import { describeValue } from '../checker/describe.ts';
-import { type ClientId, type History, isCompleted, type Value } from '../checker/history.ts';
+import { type ClientId, describeValue, type History, isCompleted, type Value } from '../checker/history.ts';
 import type { Verdict } from '../checker/verdict.ts';
 
 /** Reads that returned a value which had been replaced when they began. */

@@ -1,8 +1,7 @@
 import type { StackMap } from '../submission/stack-map.ts';
 import type { BusyLine } from '../testkit/lab-test/describe-busy.ts';
 import { explainDeath } from '../testkit/lab-test/explain-death.ts';
-import type { PlannedRun } from '../verdict/planned-run.ts';
-import { EMPTY_RUN, type RunResult } from '../verdict/run-result.ts';
+import { EMPTY_RUN, type PlannedRun, type RunResult } from '../verdict/run-result.ts';
 import type { Profile } from './messages.ts';
 import type { WorkerDeath } from './worker-process.ts';
 

@@ -1,4 +1,4 @@
-import { EXIT } from '../base/exit-code.ts';
+import { EXIT } from '../base/errors.ts';
 import { MachineTrouble, scarceAddresses, troubleIn } from '../base/machine-trouble.ts';
 import { ruled } from '../verdict/ruling.ts';
 import type { RunResult } from '../verdict/run-result.ts';

@@ -2,11 +2,10 @@ import { known } from '../base/assert.ts';
 import { LabsError } from '../base/errors.ts';
 import { suggest } from '../base/suggest.ts';
 import { testsCalled } from '../config/names.ts';
-import type { Course, Part } from '../labs/courses/course.ts';
-import { isInSuite } from '../labs/courses/suite.ts';
+import { type Course, isInSuite, type Part } from '../labs/courses/course.ts';
 import { type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
 import type { Suite } from '../testkit/lab-test/policy.ts';
-import type { PlannedRun } from '../verdict/planned-run.ts';
+import type { PlannedRun } from '../verdict/run-result.ts';
 
 /** The usual number of seeds of a search that is asked for by name. */
 const NAMED_SEARCH_SEEDS = 100;

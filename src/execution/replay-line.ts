@@ -2,7 +2,7 @@ import { shellWord } from '../base/shell-word.ts';
 import type { Policy } from '../harness/variation.ts';
 import { OWN_COURSE } from '../labs/courses/registry.ts';
 import type { Presets } from '../testkit/lab-test/policy.ts';
-import type { PlannedRun } from '../verdict/planned-run.ts';
+import type { PlannedRun } from '../verdict/run-result.ts';
 import { tokenOf } from './token.ts';
 
 /** The things that a replay line names beside its run, under the names of their options. */

@@ -5,8 +5,7 @@ import type { Hold } from '../harness/nodes/hold.ts';
 import { NO_DATA_RACE } from '../testkit/lab-test/data-races.ts';
 import type { RunFailure } from '../testkit/lab-test/test-run.ts';
 import { withRemark } from '../testkit/lab-test/worded.ts';
-import type { PlannedRun } from '../verdict/planned-run.ts';
-import type { FinishedRun, RunResult } from '../verdict/run-result.ts';
+import type { FinishedRun, PlannedRun, RunResult } from '../verdict/run-result.ts';
 import { mapFailures } from './explain/record-for.ts';
 
 /** The events of all runs that one command repeats in search of harm. They take a second or two. */

@@ -3,9 +3,8 @@ import { loggedAt, notesOf } from './nodes/effects/field-reader.ts';
 import { NOTE } from './nodes/effects/format.ts';
 import { HOLD_LEVEL } from './nodes/hold.ts';
 import type { Host } from './nodes/host.ts';
-import { NodeError } from './nodes/node-error.ts';
 import { ProtocolViolation } from './nodes/protocol.ts';
-import type { SimNode } from './nodes/sim-node.ts';
+import { NodeError, type SimNode } from './nodes/sim-node.ts';
 import type { RaceLog } from './race-log.ts';
 
 interface Moment {

@@ -4,9 +4,8 @@ import type { Network } from './network/network.ts';
 import { type Diagnostic, NOTICE_LEVEL } from './nodes/diagnostic.ts';
 import type { EffectSink } from './nodes/effects/read-effects.ts';
 import { HOLD_LEVEL } from './nodes/hold.ts';
-import { NodeError } from './nodes/node-error.ts';
 import { EVENT, ProtocolViolation } from './nodes/protocol.ts';
-import type { SimNode } from './nodes/sim-node.ts';
+import { NodeError, type SimNode } from './nodes/sim-node.ts';
 import type { ObserverList } from './observer.ts';
 import type { Scheduler } from './simulation/scheduler.ts';
 

@@ -1,7 +1,6 @@
 import { known } from '../base/assert.ts';
 import { bundleSystem } from '../compare/bundle-system.ts';
-import { Deployment } from '../compare/deployment.ts';
-import type { DeployedLectureSystem, LectureSystem } from '../compare/system.ts';
+import { type DeployedLectureSystem, Deployment, type LectureSystem } from '../compare/system.ts';
 import { type Topology, threeRegions } from '../compare/topology.ts';
 import type { SimNode } from '../harness/nodes/sim-node.ts';
 import { type Bundle, VmHost } from '../harness/nodes/vm-host.ts';

@@ -4,7 +4,7 @@ import { assignmentsOf } from '../config/assignments.ts';
 import { type LoadedConfig, usualParts } from '../config/load-config.ts';
 import { namesOneTest, testsCalled } from '../config/names.ts';
 import { isSearch, type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
-import type { PlannedRun } from '../verdict/planned-run.ts';
+import type { PlannedRun } from '../verdict/run-result.ts';
 
 /**
  * Decides which tests have to pass: those that are needed for full points, and those that were named one by one. Tests

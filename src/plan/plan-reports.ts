@@ -1,7 +1,6 @@
 import { LabsError } from '../base/errors.ts';
 import { readJsonText } from '../base/read-input.ts';
-import type { ReportFacts } from '../report/facts.ts';
-import type { ReportFormat } from '../report/format.ts';
+import type { ReportFacts, ReportFormat } from '../report/format.ts';
 import { findFormat } from '../report/registry.ts';
 import { parseSubmissionMetadata } from '../report/submission-metadata.ts';
 import type { ReportOptions } from './options.ts';

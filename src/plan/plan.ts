@@ -1,6 +1,11 @@
+import { shownPath } from '../base/paths.ts';
+import { hasExtraTests } from '../labs/courses/course.ts';
+import type { RunContext } from '../report/document.ts';
+import { gradedPart } from '../report/graded-part.ts';
 import type { LabTest } from '../testkit/lab-test/lab-test.ts';
-import type { PlannedRun } from '../verdict/planned-run.ts';
+import type { PlannedRun } from '../verdict/run-result.ts';
 import type { NotBegun } from './not-begun.ts';
+import { replayContext } from './replay-context.ts';
 import type { Settings } from './settings.ts';
 import type { Workspace } from './workspace.ts';
 
@@ -39,4 +44,20 @@ export function searchesWhileIdle({ settings, workspace }: Plan): boolean {
 /** The same plan with only the tests that have these ids. */
 export function withOnlyTests(plan: Plan, ids: readonly string[]): Plan {
   return { ...plan, tests: plan.tests.filter(({ test }) => ids.includes(test.id)) };
+}
+
+/** The facts for a run's document besides the results. */
+export function runContext({ settings, workspace }: Plan): RunContext {
+  const { config, submission } = workspace;
+  const isForOthers = settings.style === undefined || settings.reports.files.length > 0;
+  return {
+    course: {
+      parts: config.course.parts.map(({ id }) => gradedPart(id, config)),
+      rule: config.grade.rule,
+      hints: config.hints,
+      hasVerdicts: hasExtraTests(config.course),
+    },
+    submission: shownPath(submission.folder),
+    replay: replayContext(settings.code, workspace, isForOthers),
+  };
 }

@@ -1,7 +1,7 @@
 import { basename, join } from 'node:path';
 import { LabsError } from '../base/errors.ts';
+import { shownPath } from '../base/paths.ts';
 import { shellWord } from '../base/shell-word.ts';
-import { shownPath } from '../base/shown-path.ts';
 import { testedFolders } from '../submission/go/go-test/go-package.ts';
 import { unknownLayout, unknownPackages } from '../submission/go/unknown-packages.ts';
 import { labTreeOf, type Workspace } from './workspace.ts';

@@ -6,7 +6,7 @@ import { searchRun, withSearchRuns } from '../execution/search/search-runs.ts';
 import { seekingRaces } from '../execution/seeking-races.ts';
 import { type Course, testsOf } from '../labs/courses/course.ts';
 import { isSearch, type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
-import { isVaried, type PlannedRun } from '../verdict/planned-run.ts';
+import { isVaried, type PlannedRun } from '../verdict/run-result.ts';
 import type { Plan } from './plan.ts';
 import { showsOneRun } from './settings.ts';
 import type { Workspace } from './workspace.ts';

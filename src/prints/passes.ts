@@ -5,10 +5,9 @@ import { READING, READING_LEVEL, READINGS_MAX } from '../harness/nodes/variables
 import { UNREAD } from '../harness/nodes/variables/value.ts';
 import type { ExpressionValue } from '../testkit/lab-test/excerpt.ts';
 import type { RecordedStep } from '../testkit/lab-test/observed-run/run-record.ts';
-import type { AddedPrint } from './added-print.ts';
 import { decidingOperands, leavesOf } from './deciding-operands.ts';
 import { languageOf } from './languages.ts';
-import type { Probe } from './probe-plan.ts';
+import type { AddedPrint, Probe } from './probe-plan.ts';
 
 /** One time that a node has come to an added print. */
 export interface Pass {

@@ -1,6 +1,6 @@
 import type { Program } from '../failures/source/program.ts';
 import { accessOf, type Stmt } from '../failures/source/syntax.ts';
-import type { AddedPrint } from './added-print.ts';
+import type { AddedPrint } from './probe-plan.ts';
 import { isLocal } from './variables-read.ts';
 
 /** The prints that follow the local variables of a name: at each assignment, and where a function takes it as a parameter. */

@@ -9,8 +9,7 @@ import type { RunRecord } from '../testkit/lab-test/observed-run/run-record.ts';
 import { endOf } from '../testkit/lab-test/test-run.ts';
 import { withReadings } from '../testkit/servers/noted-run/turns.ts';
 import type { RunResult } from '../verdict/run-result.ts';
-import type { AddedPrint } from './added-print.ts';
-import { type Probe, ProbePlan } from './probe-plan.ts';
+import { type AddedPrint, type Probe, ProbePlan } from './probe-plan.ts';
 
 /** A recorded run, and the way to make it again with probes. */
 export interface Replay {

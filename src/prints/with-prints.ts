@@ -5,10 +5,9 @@ import { READING_LEVEL, READINGS_MAX } from '../harness/nodes/variables/reading.
 import { ADDED_LEVEL } from '../testkit/lab-test/observed-run/log-entry.ts';
 import type { RecordedStep, RunRecord } from '../testkit/lab-test/observed-run/run-record.ts';
 import type { RunResult } from '../verdict/run-result.ts';
-import { type AddedPrint, badPrint } from './added-print.ts';
 import { fileCalled } from './file-called.ts';
 import { describePass, type Pass, passesIn } from './passes.ts';
-import { ProbePlan } from './probe-plan.ts';
+import { type AddedPrint, badPrint, ProbePlan } from './probe-plan.ts';
 import { hasSameSteps, isSameRun, type Replay, sourcesOf } from './replay.ts';
 
 /** A run with added prints. */

@@ -13,7 +13,6 @@ import { wasStopped } from '../testkit/lab-test/only-repeats.ts';
 import { PANIC_TITLE, TEST_PASSES } from '../testkit/lab-test/test-run.ts';
 import { raisedAt, showScenarioLine } from '../testkit/lab-test/user-scenario.ts';
 import { type Cause, labelOf, sentenceOf } from './causes.ts';
-import { costText } from './costs.ts';
 import type { FailureReport } from './document.ts';
 import { LAST_START } from './excerpt-paragraphs.ts';
 import { findingWords } from './findings.ts';
@@ -22,6 +21,7 @@ import { assertedRule, type Fact, factsIn } from './losses.ts';
 import { placeText } from './place-text.ts';
 import { codeIn, codeParagraphs, type QuotedCode } from './quoted-code.ts';
 import { testName } from './test-name.ts';
+import { costText } from './test-outcome.ts';
 
 /** Width of a row's name with the spaces around it. */
 const ROW_INDENT = 12;

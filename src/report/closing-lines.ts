@@ -1,11 +1,13 @@
 import type { ChalkInstance } from 'chalk';
 import type { Paragraph } from '../base/fit-screen.ts';
 import { showNumber } from '../base/show-number.ts';
-import { layOut, wrapText } from '../base/wrap-text.ts';
+import { layOut, rowsOf, wrapText } from '../base/wrap-text.ts';
+import { type Cause, labelOf } from './causes.ts';
 import type { PartReport, ReportDocument, TestReport } from './document.ts';
-import { judge } from './judgement.ts';
+import { failsWithHolds, type JudgedTest, judge } from './judgement.ts';
 import type { Terminal } from './test-line.ts';
 import { testName } from './test-name.ts';
+import { VERDICT_MARKS, type VerdictLine } from './verdict-lines.ts';
 
 /** A command that the report recommends. */
 export interface NextStep {
@@ -55,4 +57,149 @@ export function luckText(run: TestReport, paint: ChalkInstance, terminal?: Termi
 export function asTyped(command: string, terminal: Terminal | undefined): string {
   if (terminal === undefined) return command;
   return command.replace(/^labs/, () => terminal.labs).replace(/ --go \S+$/, '');
+}
+
+const VERDICT_ROWS_MAX = 2;
+
+/** The things that only the command knows, for the end of its report. */
+export interface Closing {
+  terminal?: Terminal | undefined;
+  /** Sentences about the command. */
+  notes?: readonly string[];
+  /** Lines about the changes since the last command. */
+  changes?: readonly string[];
+  next?: readonly NextStep[];
+  /** True if the command has stopped early, in a terminal. */
+  hasStopped?: boolean;
+  /** The rows that the command prints after the report, as `--watch` does. */
+  rowsBelow?: number;
+}
+
+interface StopVerdict {
+  state: VerdictLine['state'];
+  /** Wordings of the verdict, the fullest first. */
+  wordings: string[];
+}
+
+/** The tests that the verdict counts: the course's, if the report has any. */
+interface Counted {
+  /** `the course’s 8 tests` */
+  all: string;
+  tests: Pick<JudgedTest, 'name' | 'verdict' | 'runs' | 'isCutShort'>[];
+}
+
+/**
+ * The last rows of a terminal after an early stop: one verdict and one command. They have no points and no tally, because both would
+ * count tests that have not run.
+ */
+export function stopLines(
+  document: ReportDocument,
+  causes: readonly Cause[],
+  paint: ChalkInstance,
+  { terminal, changes = [], next = [] }: Closing,
+): Paragraph[] {
+  const { state, wordings } = stopVerdict(judge(document).tests, causes[0]);
+  const [part, otherPart] = document.parts;
+  const label =
+    part !== undefined && otherPart === undefined ? `${/^\d+$/.test(part.id) ? 'Lab ' : ''}${part.id}: ` : '';
+  const mark = state === 'failed' ? paint.red(VERDICT_MARKS.failed) : paint.dim(VERDICT_MARKS.open);
+  const texts = wordings.map((words) => [`${label}${words}`, ...causesAbove(causes)].join(' '));
+  const fits = (text: string) => rowsOf(wrapText(`${mark} `, text, terminal?.columns)) <= VERDICT_ROWS_MAX;
+  const command = nextLines(next.slice(0, 1), paint, terminal);
+  const between = changes.length === 0 && command.length > 0 ? [''] : changes;
+  return [
+    { head: `${mark} `, text: texts.find(fits) ?? texts.at(-1) ?? '', rank: 'verdict' },
+    ...between.map((text): Paragraph => ({ head: '', text, rank: 'proof', order: text === '' ? 9 : 3 })),
+    ...command.map(whole),
+  ];
+}
+
+/** The first cause fills the window, so the others have scrolled away. */
+export function causesAbove([first, ...others]: readonly Cause[]): string[] {
+  const counts = (['error', 'warning', 'note'] as const).flatMap((label) => {
+    const { length } = others.filter((cause) => labelOf(cause) === label);
+    const more = first && labelOf(first) === label ? 'more ' : '';
+    return length === 0 ? [] : `${length} ${more}${label}${length === 1 ? '' : 's'}`;
+  });
+  return counts.length === 0 ? [] : [`See ${counts.join(' and ')} above.`];
+}
+
+function stopVerdict(tests: readonly JudgedTest[], first: Cause | undefined): StopVerdict {
+  const counted = countedOf(tests);
+  if (counted.tests.some(({ verdict }) => verdict === 'failed'))
+    return { state: 'failed', wordings: failingWordings(counted, tests) };
+  const passing = passingText(counted);
+  const shown = first?.severity === 'error' ? tests.find(({ runs }) => runs.includes(first.run)) : undefined;
+  if (first === undefined || shown === undefined)
+    return { state: 'open', wordings: [`${passing ?? 'no test has ended'}.`] };
+  const error = errorText(first, shown.name);
+  const isUnmade = counted.tests.every(({ verdict, isCutShort }) => verdict === 'skipped' && isCutShort);
+  const outlook = isUnmade ? [`${error}. With --no-bail, ${counted.all} run, too.`] : [];
+  const isNamed = counted.tests.length === 1 && counted.tests[0]?.name === shown.name;
+  const contrast = isNamed ? errorText(first, 'it') : error;
+  return {
+    state: labelOf(first) === 'error' ? 'failed' : 'open',
+    wordings: passing === undefined ? [...outlook, `${error}.`] : [`${passing}, but ${contrast}.`, `${error}.`],
+  };
+}
+
+function countedOf(tests: readonly JudgedTest[]): Counted {
+  // The ports of one long test share its name.
+  const nameOf = ({ id, name }: JudgedTest) => (tests.filter((each) => each.name === name).length > 1 ? id : name);
+  const ofCourse = tests.flatMap((test) => (test.course ? { ...test.course, name: nameOf(test) } : []));
+  return ofCourse.length > 0
+    ? { all: `the course’s ${ofCourse.length} tests`, tests: ofCourse }
+    : { all: `the ${tests.length} tests`, tests: tests.map((test) => ({ ...test, name: nameOf(test) })) };
+}
+
+/** `2 of the course’s 8 tests fail: TestA and TestB.`, and when the other tests will run. */
+function failingWordings({ all, tests }: Counted, everyTest: readonly JudgedTest[]): string[] {
+  const failing = tests.filter(({ verdict }) => verdict === 'failed');
+  const names = failing.map(({ name }) => name);
+  const isSingle = failing.length === 1;
+  const unmade = tests.filter(({ verdict, isCutShort }) => verdict === 'skipped' && isCutShort).length;
+  const verb = isSingle ? 'fails' : 'fail';
+  const count = `${failing.length} of ${all} ${verb}`;
+  const lists = [names.join(', '), ...(names.length > 2 ? [`${names[0]} and ${names.length - 1} more`] : [])];
+  const share = isSingle ? shareOf(failing[0]?.runs ?? []) : '';
+  if (unmade > 0)
+    return [
+      ...lists.map((list) => `${list} ${verb}${share}; ${unmade} of ${all} did not run.`),
+      `${count}; ${unmade} did not run.`,
+    ];
+  const facts = tests.length === 1 ? [`${names[0]} fails`] : lists.map((list) => `${count}: ${list}`);
+  const hasUnmadeStricter = everyTest.some(
+    ({ verdict, runs, isCutShort }) => verdict === 'skipped' && isCutShort && runs[0]?.suite === 'extra',
+  );
+  const outlook = hasUnmadeStricter ? ` Our stricter tests run once ${isSingle ? 'it passes' : 'these pass'}.` : '';
+  const sentences = facts.map((fact) => `${fact}${share}.`);
+  return [...sentences.flatMap((sentence) => [`${sentence}${outlook}`, sentence]), `${count}.${outlook}`];
+}
+
+/** How often a test fails, if it has passed with other seeds. */
+function shareOf(runs: JudgedTest['runs']): string {
+  const statuses = runs.map(({ courseStatus, status }) => courseStatus ?? status).filter((each) => each !== 'skipped');
+  const failures = statuses.filter((status) => status !== 'passed').length;
+  return failures < statuses.length ? `, in ${failures} of ${statuses.length} runs` : '';
+}
+
+/** Undefined if no test has passed. */
+function passingText({ all, tests }: Counted): string | undefined {
+  const passing = tests.filter(({ verdict }) => verdict === 'passed');
+  if (passing.length === 0) return undefined;
+  const isOpen = passing.length < tests.length || tests.some(({ isCutShort }) => isCutShort);
+  const which =
+    tests.length === 1 ? tests[0]?.name : passing.length < tests.length ? `${passing.length} of ${all}` : all;
+  return `${which} ${passing.length === 1 ? 'passes' : 'pass'}${isOpen ? ' so far' : ''}`;
+}
+
+/** What has become of the run that an error shows, although none of the course's tests fails. */
+function errorText(cause: Cause, name: string): string {
+  const { run } = cause;
+  if (labelOf(cause) === 'note') return `labs could not judge ${name}`;
+  if (run.isScenario) return `the scenario ${run.id} fails`;
+  if (run.suite === 'extra') return `our stricter test ${run.id} fails`;
+  if (failsWithHolds(run)) return `${name} fails if a goroutine pauses at a bad moment`;
+  if (run.portOf !== undefined) return `our version of ${name} fails`;
+  return `${name} fails ${run.strategy === undefined ? 'one of our stricter checks' : 'with another order of events'}`;
 }

@@ -1,6 +1,6 @@
 import { groupsOf } from '../base/group-by.ts';
 import { type PartReport, partReport, type ReportDocument, summaryOf } from './document.ts';
-import type { ReportFacts } from './facts.ts';
+import type { ReportFacts } from './format.ts';
 
 /** A document with only some of its tests, and with their sums. */
 export function keepTests(document: ReportDocument, isKept: (id: string) => boolean): ReportDocument {

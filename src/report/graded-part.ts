@@ -1,6 +1,5 @@
 import type { LoadedConfig } from '../config/load-config.ts';
-import { testsOf } from '../labs/courses/course.ts';
-import { isInSuite } from '../labs/courses/suite.ts';
+import { isInSuite, testsOf } from '../labs/courses/course.ts';
 import type { LabTest } from '../testkit/lab-test/lab-test.ts';
 import { sumPoints } from '../verdict/points.ts';
 

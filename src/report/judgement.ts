@@ -1,4 +1,4 @@
-import { exitCodeOf } from '../base/exit-code.ts';
+import { exitCodeOf } from '../base/errors.ts';
 import { groupsOf } from '../base/group-by.ts';
 import { partOf } from '../testkit/lab-test/lab-test.ts';
 import { wasStopped } from '../testkit/lab-test/only-repeats.ts';

@@ -5,13 +5,11 @@ import { rowsOf, wrapText } from '../base/wrap-text.ts';
 import { sumPoints } from '../verdict/points.ts';
 import { causeParagraphs } from './cause-text.ts';
 import type { Cause } from './causes.ts';
-import { lacksScore, nextLines, tallyLine, whole } from './closing-lines.ts';
-import { otherPointsText, skippedPointsText } from './costs.ts';
+import { type Closing, causesAbove, lacksScore, nextLines, stopLines, tallyLine, whole } from './closing-lines.ts';
 import type { PartReport, ReportDocument } from './document.ts';
 import { partHeading } from './formats/list.ts';
 import { judge } from './judgement.ts';
-import { type Closing, causesAbove, stopLines } from './stop-lines.ts';
-import { outcomesOf } from './test-outcome.ts';
+import { otherPointsText, outcomesOf, skippedPointsText } from './test-outcome.ts';
 import { VERDICT_MARKS, type VerdictLine, verdictLines } from './verdict-lines.ts';
 
 /** The room for `   123.4 s`. */

@@ -1,16 +1,15 @@
 import { isAbsolute, resolve, sep } from 'node:path';
-import { shownPath } from '../base/shown-path.ts';
+import { shownPath } from '../base/paths.ts';
 import { shownLine } from '../base/shown-text.ts';
 import { placesIn, type SourcePlace } from '../submission/stack-map.ts';
-import { costText } from './costs.ts';
 import type { FailureReport } from './document.ts';
-import type { ReportFacts } from './facts.ts';
+import type { ReportFacts } from './format.ts';
 import { failureText } from './formats/list.ts';
 import { accountOf, accountText, STUB } from './losses.ts';
 import { PLAIN } from './quoted-code.ts';
 import { kindWord } from './test-line.ts';
 import { testName } from './test-name.ts';
-import type { TestOutcome } from './test-outcome.ts';
+import { costText, type TestOutcome } from './test-outcome.ts';
 
 /** The outcome of a test in one line. */
 export function outcomeLine(test: TestOutcome): string {

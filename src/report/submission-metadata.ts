@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import type { SubmissionMetadata } from './facts.ts';
+import type { SubmissionMetadata } from './format.ts';
 
 const dates = z.object({ due_date: z.unknown().optional(), late_due_date: z.unknown().optional() });
 

@@ -1,6 +1,6 @@
 import { known } from '../base/assert.ts';
 import type { LabsError } from '../base/errors.ts';
-import { shownPath } from '../base/shown-path.ts';
+import { shownPath } from '../base/paths.ts';
 import { shownLine } from '../base/shown-text.ts';
 import { unbuiltRun } from '../execution/unbuilt-run.ts';
 import type { CodeOptions } from '../plan/options.ts';
@@ -15,8 +15,7 @@ import type { LoadOptions } from '../submission/submission.ts';
 import type { LabEntry } from '../testkit/lab-test/lab-entry.ts';
 import type { LabTest } from '../testkit/lab-test/lab-test.ts';
 import { concernsOneLab, judgeUnbuilt } from '../verdict/build-errors.ts';
-import type { PlannedRun } from '../verdict/planned-run.ts';
-import type { FinishedRun } from '../verdict/run-result.ts';
+import type { FinishedRun, PlannedRun } from '../verdict/run-result.ts';
 import { judgeOriginalRun } from '../verdict/run-rulings.ts';
 import { loadCode } from './load-code.ts';
 import { noPortResult, standsInFor } from './stand-ins.ts';

@@ -14,8 +14,7 @@ import { NO_DATA_RACE } from '../testkit/lab-test/data-races.ts';
 import { isHidden } from '../testkit/lab-test/lab-test.ts';
 import { signatureOf } from '../testkit/lab-test/signature.ts';
 import { endOf } from '../testkit/lab-test/test-run.ts';
-import { isHeldOriginal } from '../verdict/planned-run.ts';
-import type { FinishedRun } from '../verdict/run-result.ts';
+import { type FinishedRun, isHeldOriginal } from '../verdict/run-result.ts';
 
 /** A refined run may turn out to have another cause, so that another run leads the report. At most this many are refined. */
 const REFINED_MAX = 3;

@@ -3,8 +3,7 @@ import type { Plan } from '../plan/plan.ts';
 import type { LabEntry } from '../testkit/lab-test/lab-entry.ts';
 import { type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
 import { concernsOneLab } from '../verdict/build-errors.ts';
-import type { PlannedRun } from '../verdict/planned-run.ts';
-import { type FinishedRun, skippedResult } from '../verdict/run-result.ts';
+import { type FinishedRun, type PlannedRun, skippedResult } from '../verdict/run-result.ts';
 
 export type BuildErrors = ReadonlyMap<LabEntry, unknown>;
 

@@ -9,8 +9,7 @@ import type { LoadOptions } from '../submission/submission.ts';
 import { type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
 import { presetThatCounts } from '../testkit/lab-test/policy.ts';
 import type { RunFailure } from '../testkit/lab-test/test-run.ts';
-import type { PlannedRun } from '../verdict/planned-run.ts';
-import { type FinishedRun, isFailure, type RunResult } from '../verdict/run-result.ts';
+import { type FinishedRun, isFailure, type PlannedRun, type RunResult } from '../verdict/run-result.ts';
 import type { LabBug } from './planted-bug.ts';
 
 /** Least share of the seeds on which a part must catch a planted bug. */

@@ -1,6 +1,6 @@
 import { sep } from 'node:path';
 import { LabsError } from '../base/errors.ts';
-import { shownPath } from '../base/shown-path.ts';
+import { shownPath } from '../base/paths.ts';
 import { type StackMap, showPlace } from './stack-map.ts';
 
 /** A build in a copy of the code must name the user's own files, because the copy is gone when the command ends. */

@@ -1,6 +1,6 @@
 import { rmSync } from 'node:fs';
 import { sep } from 'node:path';
-import { realPath } from '../base/real-path.ts';
+import { realPath } from '../base/paths.ts';
 import { temporaryFolder } from '../base/temporary-folder.ts';
 
 const folders = new Set<string>();

@@ -9,7 +9,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, dirname, join, parse, relative, sep } from 'node:path';
-import { realPath } from '../base/real-path.ts';
+import { realPath } from '../base/paths.ts';
 import { temporaryFolder } from '../base/temporary-folder.ts';
 import { type FolderTree, folderTree, stampOf, stampOfAll } from './folder-tree.ts';
 import { COMPILED } from './go/source-files.ts';

@@ -1,4 +1,4 @@
-import { shownPath } from '../base/shown-path.ts';
+import { shownPath } from '../base/paths.ts';
 
 /** A place in the submission's own source. */
 export interface SourcePlace {

@@ -1,8 +1,7 @@
 import { NO_DATA_RACE } from '../testkit/lab-test/data-races.ts';
 import { wasStopped } from '../testkit/lab-test/only-repeats.ts';
 import type { RunFailure } from '../testkit/lab-test/test-run.ts';
-import { changed, type PlannedRun } from './planned-run.ts';
-import { PLAIN_FAILURES, type RunResult, statusWithoutRaces } from './run-result.ts';
+import { changed, PLAIN_FAILURES, type PlannedRun, type RunResult, statusWithoutRaces } from './run-result.ts';
 import type { PlayRun } from './run-rulings.ts';
 
 /** Adds the verdict of the course's tester to a judged run, where that may be another one. */

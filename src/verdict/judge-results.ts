@@ -4,10 +4,9 @@ import { known } from '../base/assert.ts';
 import { groupsOf } from '../base/group-by.ts';
 import type { LabTest } from '../testkit/lab-test/lab-test.ts';
 import { isCutShort } from './plain-runs.ts';
-import { isHeldOriginal, type PlannedRun } from './planned-run.ts';
 import { countedSeeds, isAtLimitOfMachine, overrulesLimit } from './repeats.ts';
 import { ruled } from './ruling.ts';
-import { type FinishedRun, isUnfinished, type RunResult } from './run-result.ts';
+import { type FinishedRun, isHeldOriginal, isUnfinished, type PlannedRun, type RunResult } from './run-result.ts';
 import { judgeSeed, type SeedFacts } from './test-rulings.ts';
 
 /** A result as it counts. The facts must leave no further run to ask for. */

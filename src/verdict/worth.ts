@@ -1,9 +1,8 @@
 // The marking: a test earns its points if it passes.
 
 import { groupBy } from '../base/group-by.ts';
-import { isLuckTrial, isVaried } from './planned-run.ts';
 import { earnedShare, roundPoints, type ScoringRule } from './points.ts';
-import type { FinishedRun } from './run-result.ts';
+import { type FinishedRun, isLuckTrial, isVaried } from './run-result.ts';
 
 export interface Marking {
   /** The tests, with the points that the config gives them. */

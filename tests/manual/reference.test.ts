@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { EXIT } from '../../src/base/exit-code.ts';
+import { EXIT } from '../../src/base/errors.ts';
 import { packagePath } from '../../src/base/package-path.ts';
 import { LABELS } from '../../src/report/test-line.ts';
 import { cliPage } from './cli-page.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { pause } from '../../src/harness/faults/node-faults.ts';
 import type { NodeSpec, SimNode } from '../../src/harness/nodes/sim-node.ts';
 import type { World } from '../../src/harness/world.ts';
-import type { Evidence } from '../../src/testkit/lab-test/evidence.ts';
+import type { Evidence } from '../../src/testkit/lab-test/failure.ts';
 import { IdleWaits } from '../../src/testkit/lab-test/run-or-judge.ts';
 import { simulate } from '../unit/harness/small-world.ts';
 

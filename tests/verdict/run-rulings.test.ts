@@ -10,8 +10,7 @@ import { SIMULATED_CALLS } from '../../src/testkit/lab-test/lacking-calls.ts';
 import { OUR_CODE_WORKS } from '../../src/testkit/lab-test/our-panic.ts';
 import type { RunFailure } from '../../src/testkit/lab-test/test-run.ts';
 import { withCourseStatus } from '../../src/verdict/course-status.ts';
-import type { PlannedRun } from '../../src/verdict/planned-run.ts';
-import type { RunResult } from '../../src/verdict/run-result.ts';
+import type { PlannedRun, RunResult } from '../../src/verdict/run-result.ts';
 import { judgeRun, type PlayRun, RUN_RULINGS } from '../../src/verdict/run-rulings.ts';
 import { COURSE, ended, originalTest, outcomeOf, PASSED, PORT, type Status, withoutRow } from './builders.ts';
 

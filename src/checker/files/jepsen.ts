@@ -1,6 +1,5 @@
 import { ParseError } from 'porcupine-ts';
-import { describeValue } from '../describe.ts';
-import type { ClientId } from '../history.ts';
+import { type ClientId, describeValue } from '../history.ts';
 import { nameOf } from './edn.ts';
 import { refuseForeignEvent } from './foreign-workloads.ts';
 import { type JepsenEvent, jepsenEvents, type TextSink } from './jepsen-events.ts';

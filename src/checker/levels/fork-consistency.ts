@@ -1,6 +1,14 @@
 import { groupBy } from '../../base/group-by.ts';
-import { describeOperation, describeValue } from '../describe.ts';
-import { type History, HistoryError, isCompleted, type Operation, successors, type Value } from '../history.ts';
+import {
+  describeOperation,
+  describeValue,
+  type History,
+  HistoryError,
+  isCompleted,
+  type Operation,
+  successors,
+  type Value,
+} from '../history.ts';
 import { type Level, refuseLists } from '../level.ts';
 import type { Illegal, Verdict } from '../verdict.ts';
 

@@ -1,7 +1,6 @@
 import { type KvInput, type KvOutput, kvModel, type Model, type Operation as ModelOperation } from 'porcupine-ts';
 import { checkLinearizable } from '../check-linearizable.ts';
-import { describeAccess } from '../describe.ts';
-import { type Access, type History, HistoryError, type Operation, type Value } from '../history.ts';
+import { type Access, describeAccess, type History, HistoryError, type Operation, type Value } from '../history.ts';
 import type { Level } from '../level.ts';
 import { versionsOf } from '../order/versions.ts';
 

@@ -1,6 +1,13 @@
 import { groupBy } from '../../base/group-by.ts';
-import { describeOperation, describeValue } from '../describe.ts';
-import { type Access, type History, HistoryError, isCompleted, type Value } from '../history.ts';
+import {
+  type Access,
+  describeOperation,
+  describeValue,
+  type History,
+  HistoryError,
+  isCompleted,
+  type Value,
+} from '../history.ts';
 import type { Level } from '../level.ts';
 import type { Illegal, Verdict } from '../verdict.ts';
 

@@ -1,6 +1,13 @@
 import { lastPosition } from '../../base/last-position.ts';
-import { describeOperation, describeValue } from '../describe.ts';
-import { type Access, type History, isCompleted, sessionsOf, type Value } from '../history.ts';
+import {
+  type Access,
+  describeOperation,
+  describeValue,
+  type History,
+  isCompleted,
+  sessionsOf,
+  type Value,
+} from '../history.ts';
 import type { Level } from '../level.ts';
 import { type Illegal, illegal, type Verdict } from '../verdict.ts';
 

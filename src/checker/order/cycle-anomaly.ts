@@ -1,9 +1,6 @@
 import { known } from '../../base/assert.ts';
-import { describeValue, labels } from '../describe.ts';
-import { components, hasCycle, type KindFilter } from '../graph/components.ts';
-import { EDGE, type EdgeKind } from '../graph/graph.ts';
-import { PathFinder } from '../graph/shortest-path.ts';
-import { inCallOrder } from '../history.ts';
+import { components, EDGE, type EdgeKind, hasCycle, type KindFilter, PathFinder } from '../graph/graph.ts';
+import { describeValue, inCallOrder, labels } from '../history.ts';
 import { type Illegal, illegal } from '../verdict.ts';
 import type { DependencyGraph } from './dependency-graph.ts';
 import { evidence } from './writes-in-time.ts';

@@ -1,9 +1,6 @@
 import { known } from '../../base/assert.ts';
-import { describeValue, labels } from '../describe.ts';
-import { components, hasCycle } from '../graph/components.ts';
-import { EDGE, Graph } from '../graph/graph.ts';
-import { PathFinder } from '../graph/shortest-path.ts';
-import { type History, inCallOrder } from '../history.ts';
+import { components, EDGE, Graph, hasCycle, PathFinder } from '../graph/graph.ts';
+import { describeValue, type History, inCallOrder, labels } from '../history.ts';
 import { budgetsOf, type CheckOptions, type Illegal, illegal, type Verdict } from '../verdict.ts';
 import { CausalPast, directPast, ThreadWrites } from './causal-past.ts';
 import { ambiguousRead, isVerdict, type Observations, observe } from './observations.ts';

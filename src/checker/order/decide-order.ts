@@ -1,6 +1,5 @@
-import { describeValue, labels } from '../describe.ts';
-import { hasCycle } from '../graph/components.ts';
-import type { History, Operation } from '../history.ts';
+import { hasCycle } from '../graph/graph.ts';
+import { describeValue, type History, labels, type Operation } from '../history.ts';
 import { type Budgets, budgetsOf, type CheckOptions, type Illegal, illegal, type Verdict } from '../verdict.ts';
 import { cycleAnomaly } from './cycle-anomaly.ts';
 import type { DependencyGraph, Rules } from './dependency-graph.ts';

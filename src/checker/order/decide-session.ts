@@ -1,5 +1,4 @@
-import { labels } from '../describe.ts';
-import { type History, isCompleted, sessionsOf } from '../history.ts';
+import { type History, isCompleted, labels, sessionsOf } from '../history.ts';
 import { type Illegal, illegal, type Verdict } from '../verdict.ts';
 import { ambiguousRead, isVerdict, type Observations, observe } from './observations.ts';
 import { VersionOrder } from './version-order.ts';

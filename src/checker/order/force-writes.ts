@@ -1,5 +1,4 @@
-import { type Components, components } from '../graph/components.ts';
-import { EDGE, type Graph } from '../graph/graph.ts';
+import { type Components, components, EDGE, type Graph } from '../graph/graph.ts';
 import type { DependencyGraph } from './dependency-graph.ts';
 
 /** Pairs of writes to one key that are looked at, over all rounds. */

@@ -1,5 +1,4 @@
-import { describeOperation, describeValue, labels } from '../describe.ts';
-import { type Access, type History, isCompleted } from '../history.ts';
+import { type Access, describeOperation, describeValue, type History, isCompleted, labels } from '../history.ts';
 import type { Illegal, Unknown } from '../verdict.ts';
 import { ReadResolver, type Visibility } from './resolve-reads.ts';
 import { AMBIGUOUS, keyNamed, type Versions, versionOf, versionsOf } from './versions.ts';

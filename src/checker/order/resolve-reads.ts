@@ -1,5 +1,4 @@
-import { describeValue, labels } from '../describe.ts';
-import { type Access, type History, isCompleted, type Value } from '../history.ts';
+import { type Access, describeValue, type History, isCompleted, labels, type Value } from '../history.ts';
 import { type Illegal, illegal } from '../verdict.ts';
 import { keyNamed, NONE, type Versions, versionOf } from './versions.ts';
 

@@ -1,9 +1,6 @@
 import { known } from '../../base/assert.ts';
-import { describeValue, labels } from '../describe.ts';
-import { components } from '../graph/components.ts';
-import { EDGE, Graph } from '../graph/graph.ts';
-import { PathFinder } from '../graph/shortest-path.ts';
-import { inCallOrder } from '../history.ts';
+import { components, EDGE, Graph, PathFinder } from '../graph/graph.ts';
+import { describeValue, inCallOrder, labels } from '../history.ts';
 import { type Illegal, illegal } from '../verdict.ts';
 import type { Observations } from './observations.ts';
 import { AMBIGUOUS, NONE } from './versions.ts';

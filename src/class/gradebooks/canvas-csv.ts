@@ -7,8 +7,14 @@ import { type PersonRow, peopleIn } from '../people/people-in-table.ts';
 import type { Match } from '../people/register.ts';
 import { CANVAS_ASSIGNMENT, lettersOf, meaningOf } from '../tables/columns.ts';
 import { numberIn, type Row, type Table } from '../tables/table.ts';
-import { type FilledCells, type FilledExport, type FillOptions, fillGradebook, type Sheet } from './fill-gradebook.ts';
-import type { Gradebook } from './gradebook.ts';
+import {
+  type FilledCells,
+  type FilledExport,
+  type FillOptions,
+  fillGradebook,
+  type Gradebook,
+  type Sheet,
+} from './gradebook.ts';
 
 export interface CanvasRequest extends Pick<FillOptions, 'scale'> {
   /** The assignment's column in Canvas' export: its whole header, its name alone, or its number. */

@@ -2,8 +2,7 @@ import { peopleIn } from '../people/people-in-table.ts';
 import { lettersOf } from '../tables/columns.ts';
 import { answerIn, numberIn, type Table } from '../tables/table.ts';
 import { moodleFeedback } from './feedback.ts';
-import { type FilledExport, type FillOptions, fillGradebook, type Sheet } from './fill-gradebook.ts';
-import type { Gradebook } from './gradebook.ts';
+import { type FilledExport, type FillOptions, fillGradebook, type Gradebook, type Sheet } from './gradebook.ts';
 
 /** These lines enclose our feedback, so that the next export replaces only that. They are plain text, which survives any editor. */
 const BEGINNING = 'Results from labs:';

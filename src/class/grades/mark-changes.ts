@@ -5,7 +5,7 @@ import { shownPerson } from '../people/keys.ts';
 import { decisionsOf } from '../record/adjustment-targets.ts';
 import type { GradeSpec } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
-import { timeOfEntry } from '../tables/stated-time.ts';
+import { timeOfEntry } from '../tables/read-time.ts';
 import type { ClassDocument, SubmissionGrade } from './class-document.ts';
 import { changeOf } from './compare-classes.ts';
 import { isUnfinished } from './open-reviews.ts';

@@ -1,7 +1,7 @@
 import { matchesGlobs } from '../../base/globs.ts';
 import { groupsOf } from '../../base/group-by.ts';
 import { overridesForAnyConfig } from '../../execution/replay-line.ts';
-import { hasExtraTests } from '../../labs/courses/suite.ts';
+import { hasExtraTests } from '../../labs/courses/course.ts';
 import { makeDocument, type ReportDocument } from '../../report/document.ts';
 import { isHidden, type LabTest } from '../../testkit/lab-test/lab-test.ts';
 import { leadingFailure, VERDICTS } from '../../verdict/points.ts';
@@ -9,8 +9,7 @@ import { evidenceOf } from '../../verdict/referee.ts';
 import { EMPTY_RUN, type FinishedRun } from '../../verdict/run-result.ts';
 import { courseOfSpec, type GradeSpec, plannedRunOfSpec } from '../record/grade-spec.ts';
 import type { ClassEntry, UnitRun } from '../record/journal-record.ts';
-import { judgedSeeds, type Recorded, testRunsOf } from '../record/referee-units.ts';
-import { seedsOf, testsOfSpec } from '../record/units.ts';
+import { judgedSeeds, type Recorded, seedsOf, testRunsOf, testsOfSpec } from '../record/units.ts';
 import type { SubmissionGrade } from './class-document.ts';
 
 /** What the tests say about a submission, before adjustments and lateness. */

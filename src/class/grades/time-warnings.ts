@@ -1,7 +1,7 @@
 import { listIds } from '../../base/first-names.ts';
 import type { LatePolicy } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
-import { timeOfEntry } from '../tables/stated-time.ts';
+import { timeOfEntry } from '../tables/read-time.ts';
 import { judgeLateness } from './judge-lateness.ts';
 
 const TOLD_MAX = 10;

@@ -5,8 +5,8 @@ import { archiveEnding, extractArchive } from './archive/extract-archive.ts';
 import type { ArchiveLimits } from './archive/safe-folder.ts';
 import type { Opened } from './find-commit.ts';
 import { keepGitFiles } from './git/keep-git-files.ts';
+import type { IsWanted } from './student-files.ts';
 import { BYTES_MAX, DEPTH_MAX, FILES_MAX, IGNORED_FOLDERS } from './submission-files.ts';
-import type { IsWanted } from './without-litter.ts';
 
 export const ARCHIVE_LIMITS: ArchiveLimits = {
   files: FILES_MAX,

@@ -11,9 +11,8 @@ import { archiveEnding } from './archive/extract-archive.ts';
 import { findCommit, type Opened } from './find-commit.ts';
 import { openUpload, unusable } from './open-upload.ts';
 import { studentsAmong } from './platform-name.ts';
-import { findStudentFiles, type HandoutLayout } from './student-files.ts';
+import { embedsFiles, findStudentFiles, type HandoutLayout, withoutLitter } from './student-files.ts';
 import { inOrder, readSubmission, type SubmissionFiles, TOLD_MAX } from './submission-files.ts';
-import { embedsFiles, withoutLitter } from './without-litter.ts';
 
 /** Archives in archives are opened up to this depth. */
 export const NESTED_MAX = 3;

@@ -3,7 +3,7 @@ import { LabsError } from '../../base/errors.ts';
 import type { Attempt, RosterEntry } from '../people/roster.ts';
 import type { LatePolicy } from '../record/grade-spec.ts';
 import type { ClassEntry, Commit, Dating, StatedTime } from '../record/journal-record.ts';
-import { compareTimes, spanOf, statedTime, timeOfEntry } from '../tables/stated-time.ts';
+import { compareTimes, spanOf, statedTime, timeOfEntry } from '../tables/read-time.ts';
 import type { FoundSubmission } from './found-submission.ts';
 import { uploadOf, uploadOrder } from './upload-order.ts';
 

@@ -3,7 +3,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
 import { machineTrouble } from '../../base/machine-trouble.ts';
-import { realPath } from '../../base/real-path.ts';
+import { realPath } from '../../base/paths.ts';
 import type { Sandbox } from '../../sandbox/sandbox.ts';
 import { SIGNS } from '../../submission/find-submission.ts';
 import type { Sign } from '../../submission/submission.ts';
@@ -13,9 +13,8 @@ import type { ClassEntry } from '../record/journal-record.ts';
 import { archiveEnding } from './archive/extract-archive.ts';
 import type { FoundSubmission, Upload } from './found-submission.ts';
 import { readInSandbox } from './read-in-sandbox.ts';
-import { changedFiles, gradedFiles, type HandoutLayout, testFilesIn } from './student-files.ts';
+import { changedFiles, gradedFiles, type HandoutLayout, testFilesIn, withoutPlatformFiles } from './student-files.ts';
 import { inOrder, storeFiles, unreadable } from './submission-files.ts';
-import { withoutPlatformFiles } from './without-litter.ts';
 
 export interface TakeOptions {
   /** Lab → its module, as the course's config names it. */

@@ -1,5 +1,5 @@
 import type { ClassEntry } from '../record/journal-record.ts';
-import { compareTimes, statedTime, timeOfEntry } from '../tables/stated-time.ts';
+import { compareTimes, statedTime, timeOfEntry } from '../tables/read-time.ts';
 import type { FoundSubmission } from './found-submission.ts';
 
 /**

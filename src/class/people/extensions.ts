@@ -3,8 +3,7 @@ import { groupBy } from '../../base/group-by.ts';
 import { suggest } from '../../base/suggest.ts';
 import type { ClassEntry, Extension } from '../record/journal-record.ts';
 import { lettersOf, type Meaning } from '../tables/columns.ts';
-import { readTime, type TimeContext } from '../tables/read-time.ts';
-import { statedTime } from '../tables/stated-time.ts';
+import { readTime, statedTime, type TimeContext } from '../tables/read-time.ts';
 import { numberIn, type Row, Table } from '../tables/table.ts';
 import { keysOf } from './keys.ts';
 import {

@@ -1,7 +1,6 @@
 import { dirname, resolve } from 'node:path';
 import type { ClassEntry, StatedTime } from '../record/journal-record.ts';
-import type { TimeContext } from '../tables/read-time.ts';
-import { spanOf, statedTime } from '../tables/stated-time.ts';
+import { spanOf, statedTime, type TimeContext } from '../tables/read-time.ts';
 import { type Row, Table } from '../tables/table.ts';
 import { commitIn, repositoryIn } from './classroom50.ts';
 import type { Person } from './keys.ts';

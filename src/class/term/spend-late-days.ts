@@ -2,7 +2,7 @@ import type { Assignment } from '../../config/assignments.ts';
 import { judgeLateness } from '../grades/judge-lateness.ts';
 import type { GradeSpec } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
-import { compareTimes, spanOf, timeOfEntry } from '../tables/stated-time.ts';
+import { compareTimes, spanOf, timeOfEntry } from '../tables/read-time.ts';
 import { mayBeSame, type TermStudent } from './match-students.ts';
 
 /** An assignment with the class of its run, under the students' own names. */

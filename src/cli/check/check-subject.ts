@@ -10,7 +10,6 @@ import {
   visualize,
 } from 'porcupine-ts';
 import { LabsError } from '../../base/errors.ts';
-import { describeOperation } from '../../checker/describe.ts';
 import { parseAccessLine } from '../../checker/files/access-lines.ts';
 import {
   type JsonObject,
@@ -19,7 +18,7 @@ import {
   OtherMembers,
   objectLineParser,
 } from '../../checker/files/json-lines.ts';
-import { type Operation as Accesses, HistoryError } from '../../checker/history.ts';
+import { type Operation as Accesses, describeOperation, HistoryError } from '../../checker/history.ts';
 import type { Level } from '../../checker/level.ts';
 import { accessModel, asModelOperations, linearizability } from '../../checker/levels/linearizability.ts';
 import { type Budgets, budgetsOf, type CheckOptions, type Verdict } from '../../checker/verdict.ts';

@@ -1,7 +1,6 @@
 import chalk from 'chalk';
 import { ParseError } from 'porcupine-ts';
-import { LabsError } from '../../base/errors.ts';
-import { EXIT } from '../../base/exit-code.ts';
+import { EXIT, LabsError } from '../../base/errors.ts';
 import { scarceAddresses } from '../../base/machine-trouble.ts';
 import { ERROR_MAX, shownText } from '../../base/shown-text.ts';
 import { suggest } from '../../base/suggest.ts';

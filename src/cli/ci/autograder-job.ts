@@ -1,4 +1,4 @@
-import { EXIT } from '../../base/exit-code.ts';
+import { EXIT } from '../../base/errors.ts';
 import { groupsOf } from '../../base/group-by.ts';
 import { printNotes } from '../../base/print-notes.ts';
 import type { Plan } from '../../plan/plan.ts';

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { appendFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { ReportDocument } from '../../report/document.ts';
-import type { ReportFacts } from '../../report/facts.ts';
+import type { ReportFacts } from '../../report/format.ts';
 import { github } from '../../report/formats/github.ts';
 import { markdown } from '../../report/formats/markdown.ts';
 import { judge } from '../../report/judgement.ts';

@@ -1,4 +1,4 @@
-import { EXIT } from '../../base/exit-code.ts';
+import { EXIT } from '../../base/errors.ts';
 import type { ComparedSystem } from '../../compare/comparison.ts';
 import { comparePage } from '../../compare/page/compare-page.ts';
 import { comparisonFigures } from '../../compare/page/comparison-figures.ts';

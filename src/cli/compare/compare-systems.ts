@@ -1,11 +1,12 @@
 import { Worker } from 'node:worker_threads';
 import { known } from '../../base/assert.ts';
 import { optimiseRealms } from '../../base/engine-options.ts';
-import { LabsError } from '../../base/errors.ts';
-import { EXIT } from '../../base/exit-code.ts';
+import { EXIT, LabsError } from '../../base/errors.ts';
 import { packagePath } from '../../base/package-path.ts';
+import { shownPath } from '../../base/paths.ts';
+import { printNotes } from '../../base/print-notes.ts';
 import { availabilityOf, relativeTo } from '../../compare/availability.ts';
-import { bundleSystem } from '../../compare/bundle-system.ts';
+import { bundleSystem, hasHomework } from '../../compare/bundle-system.ts';
 import { WrongReply } from '../../compare/clerk-system.ts';
 import { type ComparedSystem, compareSystem, withVerdictOf } from '../../compare/comparison.ts';
 import { isOutage } from '../../compare/fault-plan.ts';
@@ -16,12 +17,13 @@ import type { System } from '../../compare/system.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import type { Host } from '../../harness/nodes/host.ts';
 import { hostFor } from '../../harness/nodes/host-for.ts';
-import { NodeError } from '../../harness/nodes/node-error.ts';
+import { NodeError } from '../../harness/nodes/sim-node.ts';
 import type { Bundle } from '../../harness/nodes/vm-host.ts';
 import { BudgetExceeded } from '../../harness/simulation/budget.ts';
 import { findSubmission } from '../../submission/find-submission.ts';
 import { readBundle } from '../../submission/read-bundle.ts';
 import type { SourcePatch } from '../../submission/source-patch.ts';
+import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { turnBusy } from '../spinner.ts';
 import type { LoopWatch } from './watchdog-main.ts';
 
@@ -139,4 +141,73 @@ async function bundleOf(
   if ('module' in programs) return bundleSystem(programs.module, patches);
   const { bundleFiles } = await findSubmission(folder, config).load([programs.entry], { patches });
   return readBundle(known(bundleFiles[programs.entry.name], `bundle for '${programs.entry.name}'`));
+}
+
+/** Codes of the errors that say that a folder has no code for a lab. */
+const NO_CODE = ['empty-submission', 'no-entry', 'no-go-lab'];
+
+/**
+ * Builds the systems that come from the user's labs, before anything runs. If a lab is unsolved, the built-in solution
+ * takes its place, or the system is left out; a note says which. A folder that the user has named gets no replacement.
+ *
+ * @throws LabsError when a lab does not build, or when a system that the user has named cannot run.
+ */
+export async function readySystems(
+  systems: readonly System[],
+  submission: ComparisonOptions['submission'],
+  { areSystemsNamed, isFolderNamed }: { areSystemsNamed: boolean; isFolderNamed: boolean },
+): Promise<System[]> {
+  const ready: System[] = [];
+  const absent: string[] = [];
+  const shown = shownPath(submission.folder);
+  const where = shown === '.' ? 'this folder' : shown;
+  for (const system of systems) {
+    const { id, programs, builtIn } = system;
+    if ('module' in programs || (await hasCode(programs.entry, submission))) {
+      ready.push(system);
+      continue;
+    }
+    const lack = `${where} has no solution to the lab ${programs.entry.name}`;
+    if (builtIn !== undefined && !isFolderNamed) {
+      printNotes('note', [hasHomework() ? `using the built-in ${id}, because ${lack}` : lack]);
+      ready.push({ ...system, ...builtIn });
+    } else if (areSystemsNamed) {
+      throw new LabsError('no-entry', `${id} runs your own code, but ${lack}`, {
+        hint: 'name a folder that has one with --submission DIR, or choose another system from `labs compare --list`',
+      });
+    } else absent.push(id);
+  }
+  if (absent.length > 0) printNotes('note', [`leaving out ${absent.join(', ')}, because ${where} has no solution`]);
+  return ready;
+}
+
+/** Those of the systems that run the user's own code, if the user has written it. */
+export async function solvedSystems(
+  systems: readonly System[],
+  submission: ComparisonOptions['submission'],
+): Promise<System[]> {
+  const solved: System[] = [];
+  for (const system of systems) {
+    if ('entry' in system.programs && (await hasCode(system.programs.entry, submission))) solved.push(system);
+  }
+  return solved;
+}
+
+/** The error of a comparison whose systems have all been left out. */
+export function nothingToCompare(): LabsError {
+  return new LabsError('no-entry', 'none of these systems can run here, so there is nothing to compare', {
+    hint: 'choose others from `labs compare --list`',
+  });
+}
+
+async function hasCode(lab: LabEntry, { folder, config }: ComparisonOptions['submission']): Promise<boolean> {
+  const submission = findSubmission(folder, config);
+  if (submission.stubOf?.(lab) !== undefined) return false;
+  try {
+    await submission.load([lab]);
+    return true;
+  } catch (error) {
+    if (error instanceof LabsError && NO_CODE.includes(error.code)) return false;
+    throw error;
+  }
 }

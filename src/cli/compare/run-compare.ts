@@ -1,7 +1,6 @@
 import { resolve } from 'node:path';
 import chalk from 'chalk';
-import { LabsError } from '../../base/errors.ts';
-import { EXIT } from '../../base/exit-code.ts';
+import { EXIT, LabsError } from '../../base/errors.ts';
 import { printNotes } from '../../base/print-notes.ts';
 import { findReference } from '../../base/reference-path.ts';
 import { leaveOut } from '../../compare/bundle-system.ts';
@@ -22,8 +21,13 @@ import { printError } from '../print-error.ts';
 import { printPaged } from '../print-paged.ts';
 import { chooseSystems, find, findConditions, roleWarnings } from './compare-choice.ts';
 import { CompareReport } from './compare-report.ts';
-import { type ComparisonOptions, runOnSeeds } from './compare-systems.ts';
-import { nothingToCompare, readySystems, solvedSystems } from './ready-systems.ts';
+import {
+  type ComparisonOptions,
+  nothingToCompare,
+  readySystems,
+  runOnSeeds,
+  solvedSystems,
+} from './compare-systems.ts';
 import { runPapers } from './run-papers.ts';
 
 /** The options as commander delivers them. */

@@ -1,6 +1,5 @@
 import chalk from 'chalk';
-import { LabsError } from '../../base/errors.ts';
-import { EXIT } from '../../base/exit-code.ts';
+import { EXIT, LabsError } from '../../base/errors.ts';
 import { wrapText } from '../../base/wrap-text.ts';
 import { leaveOut } from '../../compare/bundle-system.ts';
 import type { ComparedSystem } from '../../compare/comparison.ts';
@@ -13,9 +12,8 @@ import type { System } from '../../compare/system.ts';
 import { SYSTEMS } from '../../compare/systems/registry.ts';
 import { checkOutput, writeOutput } from '../output-file.ts';
 import { find } from './compare-choice.ts';
-import { type ComparisonOptions, runOnSeeds } from './compare-systems.ts';
+import { type ComparisonOptions, nothingToCompare, readySystems, runOnSeeds } from './compare-systems.ts';
 import { LINE } from './compare-table.ts';
-import { nothingToCompare, readySystems } from './ready-systems.ts';
 
 const LABEL_WIDTH = 13;
 

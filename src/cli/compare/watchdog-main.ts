@@ -2,7 +2,7 @@
 import { writeSync } from 'node:fs';
 import { Session } from 'node:inspector';
 import { workerData } from 'node:worker_threads';
-import { EXIT } from '../../base/exit-code.ts';
+import { EXIT } from '../../base/errors.ts';
 
 /** The task of the watchdog's thread. */
 export interface LoopWatch {

@@ -1,5 +1,5 @@
 import chalk from 'chalk';
-import { EXIT } from '../../base/exit-code.ts';
+import { EXIT } from '../../base/errors.ts';
 import { printNotes } from '../../base/print-notes.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { classWarnings } from '../../class/grades/class-warnings.ts';

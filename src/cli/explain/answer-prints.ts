@@ -1,8 +1,8 @@
 import chalk from 'chalk';
 import { showNumber } from '../../base/show-number.ts';
 import { explainRun } from '../../failures/explain/explain-run.ts';
-import { badPrint, parsePrint } from '../../prints/added-print.ts';
 import { printsOfLocal } from '../../prints/prints-of-local.ts';
+import { badPrint, parsePrint } from '../../prints/probe-plan.ts';
 import { withPrints } from '../../prints/with-prints.ts';
 import { viewed } from '../../report/log/log-view.ts';
 import { runLog } from '../../report/log/run-log.ts';

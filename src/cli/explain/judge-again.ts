@@ -4,7 +4,7 @@ import type { RunToExplain } from '../../failures/explain/record-for.ts';
 import type { Aspect } from '../../testkit/lab-test/observed-run/observed-run.ts';
 import type { RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { endOf, shownFailure } from '../../testkit/lab-test/test-run.ts';
-import type { PlannedRun } from '../../verdict/planned-run.ts';
+import type { PlannedRun } from '../../verdict/run-result.ts';
 import type { ChosenRun } from '../choose-run.ts';
 import { hasQuestion, type Questions } from './explain-options.ts';
 

@@ -1,6 +1,5 @@
 import chalk from 'chalk';
-import { LabsError } from '../../base/errors.ts';
-import { EXIT } from '../../base/exit-code.ts';
+import { EXIT, LabsError } from '../../base/errors.ts';
 import { showNumber } from '../../base/show-number.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { planRuns } from '../../execution/plan.ts';
@@ -22,7 +21,7 @@ import { parseJobs } from '../../plan/parse-count.ts';
 import { openForPorts } from '../../plan/workspace.ts';
 import { loadCode } from '../../round/load-code.ts';
 import type { RecordedCode } from '../../testkit/lab-test/observed-run/run-record.ts';
-import type { PlannedRun } from '../../verdict/planned-run.ts';
+import type { PlannedRun } from '../../verdict/run-result.ts';
 import { findRun } from '../find-run.ts';
 import { checkOutput, writeOutput } from '../output-file.ts';
 import { terminalSpinner } from '../spinner.ts';

@@ -1,13 +1,11 @@
 import { dirname, join, resolve } from 'node:path';
 import { known } from '../../base/assert.ts';
-import { LabsError } from '../../base/errors.ts';
-import { EXIT } from '../../base/exit-code.ts';
+import { EXIT, LabsError } from '../../base/errors.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { noteNoEffect, printNotes } from '../../base/print-notes.ts';
 import { ERROR_MAX, shownLine } from '../../base/shown-text.ts';
 import { type CanvasRequest, fillCanvasExport, fillCanvasTerm } from '../../class/gradebooks/canvas-csv.ts';
-import type { FilledExport } from '../../class/gradebooks/fill-gradebook.ts';
-import { type CappedScore, type Gradebook, whyNoMark } from '../../class/gradebooks/gradebook.ts';
+import { type CappedScore, type FilledExport, type Gradebook, whyNoMark } from '../../class/gradebooks/gradebook.ts';
 import { cappedScores, moodleCsv, moodleTermCsv } from '../../class/gradebooks/moodle-csv.ts';
 import { fillMoodleWorksheet, worksheetWarnings } from '../../class/gradebooks/moodle-worksheet.ts';
 import { plainCsv } from '../../class/gradebooks/plain-csv.ts';

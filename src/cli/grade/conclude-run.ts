@@ -1,12 +1,11 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { known } from '../../base/assert.ts';
-import { shownPath } from '../../base/shown-path.ts';
+import { shownPath } from '../../base/paths.ts';
 import type { ClassDocument } from '../../class/grades/class-document.ts';
 import { type GradedClass, type MarkChange, markChanges } from '../../class/grades/mark-changes.ts';
 import { courseOfSpec } from '../../class/record/grade-spec.ts';
-import { whileLocked } from '../../class/run/lock-folder.ts';
-import type { RunFolder } from '../../class/run/run-folder.ts';
+import { type RunFolder, whileLocked } from '../../class/run/run-folder.ts';
 import { settleTerm } from '../../class/term/settle-term.ts';
 import { TERM_NAME, type TermFolder } from '../../class/term/term-folder.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';

@@ -18,15 +18,13 @@ import { requireOneStoredAssignment } from '../../class/people/people-in-table.t
 import type { ClassResults } from '../../class/record/class-results.ts';
 import { courseOfSpec } from '../../class/record/grade-spec.ts';
 import type { ClassEntry } from '../../class/record/journal-record.ts';
-import { openUnits } from '../../class/record/referee-units.ts';
-import { labsOfSpec, unitsOf } from '../../class/record/units.ts';
+import { labsOfSpec, openUnits, unitsOf } from '../../class/record/units.ts';
 import { idsByPseudonym } from '../../class/run/private-names.ts';
 import type { RunFolder } from '../../class/run/run-folder.ts';
 import { glanceAtTests, listTests } from '../../config/handout/list-tests.ts';
 import { type Course, ownLabsOf } from '../../labs/courses/course.ts';
 import { labTreeOf } from '../../plan/workspace.ts';
-import type { LabTree } from '../../submission/go/go-target.ts';
-import { containsLab, folderOf } from '../../submission/go/lab-tree.ts';
+import { containsLab, folderOf, type LabTree } from '../../submission/go/go-target.ts';
 import { misfitOf } from '../../submission/go/signatures/misfit.ts';
 import { unknownMains } from '../../submission/go/unknown-mains.ts';
 import { isPortOf } from '../../testkit/lab-test/lab-test.ts';

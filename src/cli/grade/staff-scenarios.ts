@@ -1,5 +1,5 @@
 import { LabsError } from '../../base/errors.ts';
-import { shownPath } from '../../base/shown-path.ts';
+import { shownPath } from '../../base/paths.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { addScenarios, withScenarioTests } from '../../plan/scenarios/add-scenarios.ts';
 import { submittedIn } from '../../plan/scenarios/origins.ts';

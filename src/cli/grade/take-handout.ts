@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { isAbsolute, relative, resolve } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
+import { shownPath } from '../../base/paths.ts';
 import { printNotes } from '../../base/print-notes.ts';
-import { shownPath } from '../../base/shown-path.ts';
 import { keepHandout, readHandout, type StaffFiles } from '../../class/intake/staff-files.ts';
 import { type GradeSpec, handoutIn } from '../../class/record/grade-spec.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';

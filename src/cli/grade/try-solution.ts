@@ -3,7 +3,7 @@ import { dirname, resolve } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { filesBelow } from '../../base/files-below.ts';
 import { matchesGlobs } from '../../base/globs.ts';
-import { shownPath } from '../../base/shown-path.ts';
+import { shownPath } from '../../base/paths.ts';
 import type { Executor } from '../../class/executors/executor.ts';
 import { lookInFolder } from '../../class/intake/class-code.ts';
 import { submissionAt } from '../../class/intake/find-submissions.ts';

@@ -13,8 +13,7 @@ import { dirname, join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { filesBelow } from '../../base/files-below.ts';
 import { makeFolder } from '../../base/make-folder.ts';
-import { realPath } from '../../base/real-path.ts';
-import { shownPath } from '../../base/shown-path.ts';
+import { realPath, shownPath } from '../../base/paths.ts';
 import { workflowFor } from './workflow-for.ts';
 
 /** The entries of a repository that has no code yet. */

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { LabsError, orError } from '../../base/errors.ts';
 import { packagePath } from '../../base/package-path.ts';
-import { realPath } from '../../base/real-path.ts';
+import { realPath } from '../../base/paths.ts';
 import { git } from '../git.ts';
 
 const WORKFLOW = '.github/workflows/labs.yml';

@@ -1,5 +1,5 @@
 import { dirname, join, relative, sep } from 'node:path';
-import { EXIT } from '../../base/exit-code.ts';
+import { EXIT } from '../../base/errors.ts';
 import { printNotes } from '../../base/print-notes.ts';
 import { classWarnings, recountWarnings } from '../../class/grades/class-warnings.ts';
 import { findGrades, readClassDocument } from '../../class/grades/read-class-document.ts';

@@ -1,8 +1,7 @@
 import { listIds } from '../../base/first-names.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { loweredLimits } from '../../config/schema.ts';
-import { testsOf } from '../../labs/courses/course.ts';
-import { isInSuite } from '../../labs/courses/suite.ts';
+import { isInSuite, testsOf } from '../../labs/courses/course.ts';
 import { type Plan, searchesWhileIdle } from '../../plan/plan.ts';
 import type { ReportDocument } from '../../report/document.ts';
 import { verdictLines } from '../../report/verdict-lines.ts';

@@ -12,8 +12,7 @@ import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
 import { readBundle } from '../../submission/read-bundle.ts';
 import { BUNDLE_NAME } from '../../submission/typescript/bundle-source-map.ts';
 import { observedRun } from '../../testkit/lab-test/observed-run/observed-run.ts';
-import type { PlannedRun } from '../../verdict/planned-run.ts';
-import type { FinishedRun } from '../../verdict/run-result.ts';
+import type { FinishedRun, PlannedRun } from '../../verdict/run-result.ts';
 
 /** Waits for a debugger and makes the runs in this process, where breakpoints in the student's files are hit. */
 export async function runInspected(round: TestRound, address: string, listener: RoundListener): Promise<FinishedRun[]> {

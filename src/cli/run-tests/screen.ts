@@ -1,14 +1,13 @@
 import { sep } from 'node:path';
 import chalk from 'chalk';
 import { packagePath } from '../../base/package-path.ts';
+import { shownPath } from '../../base/paths.ts';
 import { printNotes } from '../../base/print-notes.ts';
-import { shownPath } from '../../base/shown-path.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { layOut, rowsOf } from '../../base/wrap-text.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import type { Schedule } from '../../execution/schedule/schedule.ts';
-import { testsOf } from '../../labs/courses/course.ts';
-import { isInSuite } from '../../labs/courses/suite.ts';
+import { isInSuite, testsOf } from '../../labs/courses/course.ts';
 import { runsOf } from '../../plan/plan.ts';
 import { sameCodeOptions } from '../../plan/replay-context.ts';
 import { isInteractive } from '../../plan/schedule-rules.ts';

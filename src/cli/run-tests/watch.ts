@@ -1,9 +1,8 @@
 import { existsSync, statSync } from 'node:fs';
 import chalk from 'chalk';
 import type { FSWatcher } from 'chokidar';
-import { LabsError } from '../../base/errors.ts';
-import { EXIT } from '../../base/exit-code.ts';
-import { shownPath } from '../../base/shown-path.ts';
+import { EXIT, LabsError } from '../../base/errors.ts';
+import { shownPath } from '../../base/paths.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { watchFolder } from '../../ui/student/watch-folder.ts';
 import { concernsOneLab } from '../../verdict/build-errors.ts';

@@ -1,5 +1,4 @@
-import { LabsError } from '../../base/errors.ts';
-import { EXIT } from '../../base/exit-code.ts';
+import { EXIT, LabsError } from '../../base/errors.ts';
 import { printNotes } from '../../base/print-notes.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { changesText } from '../../class/grades/mark-changes.ts';

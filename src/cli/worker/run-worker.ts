@@ -1,4 +1,4 @@
-import { EXIT } from '../../base/exit-code.ts';
+import { EXIT } from '../../base/errors.ts';
 import { labsVersion } from '../../base/labs-version.ts';
 import { noteNoEffect, printNotes } from '../../base/print-notes.ts';
 import { temporaryFolder } from '../../base/temporary-folder.ts';

@@ -1,7 +1,6 @@
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
-import type { Deployment } from '../deployment.ts';
-import type { System } from '../system.ts';
+import type { Deployment, System } from '../system.ts';
 import { addMiners } from './miners.ts';
 
 /** Number of honest peers, distributed over the sites in turn. */

@@ -1,7 +1,6 @@
 import { known } from '../../base/assert.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import type { Deployment } from '../deployment.ts';
-import type { DeployedLectureSystem, System } from '../system.ts';
+import type { DeployedLectureSystem, Deployment, System } from '../system.ts';
 import { addPeers, type BitcoinSettings, bitcoin } from './bitcoin.ts';
 
 const { blockIntervalMs, confirmations, ...settings } = bitcoin.settings as unknown as BitcoinSettings;

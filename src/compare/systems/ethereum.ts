@@ -1,7 +1,6 @@
 import { known } from '../../base/assert.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import type { Deployment } from '../deployment.ts';
-import type { System } from '../system.ts';
+import type { Deployment, System } from '../system.ts';
 import { addMiners } from './miners.ts';
 
 /** The settings of an Ethereum. */

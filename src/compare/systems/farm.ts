@@ -1,8 +1,7 @@
 import { known } from '../../base/assert.ts';
 import { RDMA_SERVER } from '../../harness/machine/machine.ts';
 import { RdmaFabric } from '../../harness/network/rdma.ts';
-import { firstAlive } from '../deployment.ts';
-import type { System } from '../system.ts';
+import { firstAlive, type System } from '../system.ts';
 
 /** Number of machines. Each is the primary of one region and a backup of two. */
 const MACHINES = 6;

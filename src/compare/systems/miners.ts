@@ -1,6 +1,6 @@
 import { HashPower } from '../../harness/machine/hash-power.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import type { Deployment } from '../deployment.ts';
+import type { Deployment } from '../system.ts';
 
 /** Hash power of one honest peer. */
 const HASHES_PER_MS = 1_000_000;

@@ -1,5 +1,4 @@
-import { firstAlive } from '../deployment.ts';
-import type { System } from '../system.ts';
+import { firstAlive, type System } from '../system.ts';
 
 const WORKERS = 4;
 

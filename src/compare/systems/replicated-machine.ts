@@ -1,7 +1,6 @@
 import { known } from '../../base/assert.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import type { Deployment } from '../deployment.ts';
-import type { DeployedSystem } from '../system.ts';
+import type { DeployedSystem, Deployment } from '../system.ts';
 
 export interface ReplicatedMachine extends Pick<DeployedSystem, 'servers' | 'clients'> {
   /** The replica that has announced the highest round or view. */

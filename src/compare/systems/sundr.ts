@@ -1,6 +1,5 @@
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import type { Deployment } from '../deployment.ts';
-import type { DeployedLectureSystem, System } from '../system.ts';
+import type { DeployedLectureSystem, Deployment, System } from '../system.ts';
 
 /** Time in which the superuser makes the file system, ms. */
 const FORMAT_MS = 1_000;

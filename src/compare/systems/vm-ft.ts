@@ -1,6 +1,5 @@
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import type { Deployment } from '../deployment.ts';
-import type { DeployedLectureSystem, LectureSystem, System } from '../system.ts';
+import type { DeployedLectureSystem, Deployment, LectureSystem, System } from '../system.ts';
 
 interface DeployedVmFt extends DeployedLectureSystem {
   /** The two machines. The guest boots on the first one. */

@@ -1,17 +1,15 @@
 import { statSync } from 'node:fs';
 import { LabsError } from '../../base/errors.ts';
 import { uniqueBy } from '../../base/group-by.ts';
-import { shownPath } from '../../base/shown-path.ts';
+import { shownPath } from '../../base/paths.ts';
 import { suggest } from '../../base/suggest.ts';
-import type { Course } from '../../labs/courses/course.ts';
-import { originalCourse } from '../../labs/courses/original-course.ts';
+import { type Course, originalCourse } from '../../labs/courses/course.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import { functionOf, type Original } from '../../testkit/lab-test/original.ts';
 import { listProblems, type Problem, type ResolvedConfig, requiredPoints } from '../resolve-config.ts';
 import type { Config } from '../schema.ts';
 import type { TestBuild } from './compiled-files.ts';
-import { isBuilt, type ListedTest, listTests } from './list-tests.ts';
-import { nameTests, usualPart } from './name-tests.ts';
+import { isBuilt, type ListedTest, listTests, nameTests, usualPart } from './list-tests.ts';
 
 export interface ResolvedHandout extends ResolvedConfig {
   folder: string;

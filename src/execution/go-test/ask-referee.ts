@@ -3,9 +3,14 @@ import { groupsOf } from '../../base/group-by.ts';
 import { repeatsTest } from '../../testkit/lab-test/lab-test.ts';
 import type { Original } from '../../testkit/lab-test/original.ts';
 import { judgeResult } from '../../verdict/judge-results.ts';
-import { isHeldOriginal, type PlannedRun } from '../../verdict/planned-run.ts';
 import { failsTest, refereeRuns, type TestRuns } from '../../verdict/referee.ts';
-import { type FinishedRun, failsCourse, type RunResult } from '../../verdict/run-result.ts';
+import {
+  type FinishedRun,
+  failsCourse,
+  isHeldOriginal,
+  type PlannedRun,
+  type RunResult,
+} from '../../verdict/run-result.ts';
 import { packageOf, ungradedBeside } from './companions.ts';
 import { USUAL_BUDGET_MS } from './package-budget.ts';
 

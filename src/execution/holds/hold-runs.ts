@@ -1,6 +1,6 @@
 import type { LabTest } from '../../testkit/lab-test/lab-test.ts';
 import type { Original } from '../../testkit/lab-test/original.ts';
-import type { PlannedRun } from '../../verdict/planned-run.ts';
+import type { PlannedRun } from '../../verdict/run-result.ts';
 
 /** The runs with holds of a handout's test, as far as the budget allows. With chosen seeds, it has one for each. */
 const ORIGINAL_RUNS = 6;

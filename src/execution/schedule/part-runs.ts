@@ -1,7 +1,6 @@
 import { groupsOf } from '../../base/group-by.ts';
 import { isSearch, type LabTest, repeatsTest } from '../../testkit/lab-test/lab-test.ts';
-import { isHeldOriginal, type PlannedRun } from '../../verdict/planned-run.ts';
-import { type FinishedRun, isFailure, isPending } from '../../verdict/run-result.ts';
+import { type FinishedRun, isFailure, isHeldOriginal, isPending, type PlannedRun } from '../../verdict/run-result.ts';
 
 /** One part's planned runs by their kinds, and what the scheduler has decided about them so far. A test is represented by its first run. */
 export class PartRuns {

@@ -1,12 +1,14 @@
 import { compareRanks } from '../../base/compare-ranks.ts';
 import { groupBy, groupsOf } from '../../base/group-by.ts';
 import { type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
-import { isHeldOriginal, isLuckTrial, type PlannedRun } from '../../verdict/planned-run.ts';
 import {
   type FinishedRun,
   isFailure,
+  isHeldOriginal,
+  isLuckTrial,
   isPending,
   LIMITS,
+  type PlannedRun,
   type SkipReason,
   skippedResult,
 } from '../../verdict/run-result.ts';

@@ -1,6 +1,5 @@
 import { Conditions } from '../../base/conditions.ts';
-import type { PlannedRun } from '../../verdict/planned-run.ts';
-import type { FinishedRun } from '../../verdict/run-result.ts';
+import type { FinishedRun, PlannedRun } from '../../verdict/run-result.ts';
 import { isLong } from '../plan.ts';
 import type { RunningTest } from '../run-progress.ts';
 import { PlannedSearches } from '../search/planned-searches.ts';

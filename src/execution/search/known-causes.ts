@@ -1,6 +1,5 @@
 import { signatureOf } from '../../testkit/lab-test/signature.ts';
-import type { PlannedRun } from '../../verdict/planned-run.ts';
-import { isFailure, type RunResult } from '../../verdict/run-result.ts';
+import { isFailure, type PlannedRun, type RunResult } from '../../verdict/run-result.ts';
 
 /**
  * Tells new failures from known ones. Many bugs end in the same violated property, and one bug in several. So the first broken

@@ -1,6 +1,5 @@
 import { groupsOf } from '../../base/group-by.ts';
-import type { PlannedRun } from '../../verdict/planned-run.ts';
-import type { FinishedRun } from '../../verdict/run-result.ts';
+import type { FinishedRun, PlannedRun } from '../../verdict/run-result.ts';
 import { Search } from './search.ts';
 
 interface PlannedSearch {

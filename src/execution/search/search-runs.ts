@@ -1,9 +1,8 @@
 import { known } from '../../base/assert.ts';
-import { type Course, testsOf } from '../../labs/courses/course.ts';
-import { isInSuite } from '../../labs/courses/suite.ts';
+import { type Course, isInSuite, testsOf } from '../../labs/courses/course.ts';
 import { isSearch, type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
 import type { Suite } from '../../testkit/lab-test/policy.ts';
-import type { PlannedRun } from '../../verdict/planned-run.ts';
+import type { PlannedRun } from '../../verdict/run-result.ts';
 import { MAX_SEED } from '../token.ts';
 
 /** In Go, one of so many seeds holds goroutines. */

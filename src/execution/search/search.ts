@@ -5,8 +5,7 @@ import type { LabTest } from '../../testkit/lab-test/lab-test.ts';
 import type { RuleReport } from '../../testkit/lab-test/test-run.ts';
 import { aimOf } from '../../testkit/search/counterexamples/aim-of.ts';
 import { premisesAgainst } from '../../testkit/search/counterexamples/schedules.ts';
-import type { PlannedRun } from '../../verdict/planned-run.ts';
-import { isFailure, type RunResult } from '../../verdict/run-result.ts';
+import { isFailure, type PlannedRun, type RunResult } from '../../verdict/run-result.ts';
 import { searchRun } from './search-runs.ts';
 
 /** The way in which a run is disturbed: by chance alone, by faults that are aimed at a premise, or by a strategy. */

@@ -1,7 +1,7 @@
 import { groupsOf } from '../../base/group-by.ts';
 import { applyOrder } from '../../contract/raft.ts';
 import { deciderOf, lastWriteIn } from '../explain/place-of-step.ts';
-import type { KeyEvent } from '../obligations/key-event.ts';
+import type { KeyEvent } from '../obligations/obligation.ts';
 import type { Path } from '../own-code/variable.ts';
 import { guardsOf } from '../slice/control-dependences.ts';
 import { isSameField, type Sources, valueGiven } from '../slice/sources.ts';

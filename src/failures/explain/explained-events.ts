@@ -2,7 +2,7 @@ import { known } from '../../base/assert.ts';
 import { lastPosition } from '../../base/last-position.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedFault, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
-import type { KeyEvent, Touch } from '../obligations/key-event.ts';
+import type { KeyEvent, Touch } from '../obligations/obligation.ts';
 import { describeStep } from '../record/describe-step.ts';
 import { groupName } from '../record/requests.ts';
 import { causesOf } from './causes.ts';

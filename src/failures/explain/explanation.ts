@@ -1,10 +1,8 @@
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
-import type { KeyEvent } from '../obligations/key-event.ts';
 import { proofOf } from '../obligations/key-events.ts';
-import { namedIn, type ToldFailure } from '../obligations/obligation.ts';
+import { type KeyEvent, namedIn, type ToldFailure } from '../obligations/obligation.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
-import { touchesOf } from '../trail/touches.ts';
-import { storedConfiguration, type Trail, trailOf } from '../trail/trail.ts';
+import { storedConfiguration, type Trail, touchesOf, trailOf } from '../trail/trail.ts';
 import { type Diagnosis, ExplainedEvents } from './explained-events.ts';
 
 /** An explanation that searches the run for its diagnosis. */

@@ -3,7 +3,7 @@ import { shownLine } from '../../base/shown-text.ts';
 import { withGoNames } from '../../testkit/lab-test/go-names.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import { hasOwnPlace, type RunFailure } from '../../testkit/lab-test/test-run.ts';
-import type { KeyEvent } from '../obligations/key-event.ts';
+import type { KeyEvent } from '../obligations/obligation.ts';
 import { RULES } from '../obligations/rules.ts';
 import { hasService } from '../record/requests.ts';
 

@@ -1,4 +1,4 @@
-import type { KeyEvent } from '../obligations/key-event.ts';
+import type { KeyEvent } from '../obligations/obligation.ts';
 import { changeOf } from '../obligations/raft/suspicions.ts';
 import { PROVABLE } from '../obligations/rules.ts';
 import { speaksMaelstrom } from '../record/maelstrom-steps.ts';

@@ -8,8 +8,7 @@ import { loadVersion } from '../../submission/load-version.ts';
 import type { Snapshot } from '../../submission/snapshot.ts';
 import type { Submission } from '../../submission/submission.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
-import type { PlannedRun } from '../../verdict/planned-run.ts';
-import type { FinishedRun, RunResult } from '../../verdict/run-result.ts';
+import type { FinishedRun, PlannedRun, RunResult } from '../../verdict/run-result.ts';
 
 /** Number of seeds with which each layer is tried. A single run may pass with other code by chance. */
 const SEEDS = 2;

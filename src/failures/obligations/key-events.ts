@@ -13,14 +13,13 @@ import type { Stmt } from '../source/syntax.ts';
 import { changeOutOfOrder } from '../trail/config-changes.ts';
 import { VALUE_END_CHARS } from '../trail/holdings.ts';
 import { longestPause } from '../trail/longest-pause.ts';
-import { touchesOf } from '../trail/touches.ts';
-import { namedReads, READ, type Trail } from '../trail/trail.ts';
-import type { KeyEvent } from './key-event.ts';
+import { namedReads, READ, type Trail, touchesOf } from '../trail/trail.ts';
 import {
   asConsequence,
   consequence,
   type Facts,
   firstOf,
+  type KeyEvent,
   mistake,
   namedIn,
   stepsOf,

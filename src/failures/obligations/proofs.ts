@@ -15,12 +15,11 @@ import { logIsTrimmed } from '../../contract/replicated.ts';
 import { replicasAgree } from '../../contract/rsm.ts';
 import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
 import type { Trail } from '../trail/trail.ts';
-import type { KeyEvent } from './key-event.ts';
 import { callsKnownMethods } from './mapreduce/calls.ts';
 import { filesStayIntact, onlyOutputLooksLikeOutput, outputAppearsWhole } from './mapreduce/files.ts';
 import { reducesKeyOnce } from './mapreduce/keys.ts';
 import { endsWhenDone, runsGivenTask } from './mapreduce/order.ts';
-import { type Facts, firstBroken, type Obligation, type Proof, type ToldFailure } from './obligation.ts';
+import { type Facts, firstBroken, type KeyEvent, type Obligation, type Proof, type ToldFailure } from './obligation.ts';
 import {
   callsReturn,
   electionsBegin,

@@ -1,5 +1,5 @@
 import { groupBy } from '../../base/group-by.ts';
-import type { OwnCode } from './own-code.ts';
+import type { OwnCode } from './code-of-run.ts';
 
 export interface FileCoverage {
   file: string;

@@ -1,7 +1,6 @@
 import type { Change } from '../../harness/nodes/variables/changes.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
-import { type CodeOfRun, isCondition, type Ran } from './code-of-run.ts';
-import type { Statement } from './own-code.ts';
+import { type CodeOfRun, isCondition, type Ran, type Statement } from './code-of-run.ts';
 
 export interface Decision {
   /** The statement that decided. */

@@ -2,8 +2,8 @@ import { entryOf, MARK, OUTCOME, outcomeOf, siteOf } from '../../harness/nodes/v
 import type { StackMap } from '../../submission/stack-map.ts';
 import type { RecordedCode } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { Program } from '../source/program.ts';
+import type { OwnCode } from './code-of-run.ts';
 import { GoStatements } from './go-statements.ts';
-import type { OwnCode } from './own-code.ts';
 import type { SourceFiles } from './source-files.ts';
 import { StatementTable } from './statement-table.ts';
 

@@ -4,9 +4,8 @@ import type { RecordedCode, RecordedStep, RunRecord } from '../../testkit/lab-te
 import type { Effect } from '../source/effects.ts';
 import { Program } from '../source/program.ts';
 import { inputsOf, partsOf, type Stmt } from '../source/syntax.ts';
-import { CodeOfRun } from './code-of-run.ts';
+import { CodeOfRun, type OwnCode, type Statement } from './code-of-run.ts';
 import { findOwnCode } from './find-own-code.ts';
-import type { OwnCode, Statement } from './own-code.ts';
 import type { SourceFiles } from './source-files.ts';
 
 /** Finds the statements of a record, and parses their files. */

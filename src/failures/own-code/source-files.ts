@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
-import { shownPath } from '../../base/shown-path.ts';
+import { shownPath } from '../../base/paths.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import type { StackMap } from '../../submission/stack-map.ts';
 import { isInPackage } from '../../submission/typescript/npm-packages.ts';

@@ -1,4 +1,4 @@
-import type { OwnFunction, Statement } from './own-code.ts';
+import type { OwnFunction, Statement } from './code-of-run.ts';
 
 /** The files, functions and statements of an {@link OwnCode}, while it is made. */
 export class StatementTable {

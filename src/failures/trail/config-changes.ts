@@ -1,7 +1,6 @@
 import { readJson } from '../../testkit/lab-test/observed-run/read-json.ts';
 import type { Json } from '../../testkit/lab-test/observed-run/recorded-run.ts';
-import type { KeyEvent } from '../obligations/key-event.ts';
-import { cause, firstOf } from '../obligations/obligation.ts';
+import { cause, firstOf, type KeyEvent } from '../obligations/obligation.ts';
 import { field } from '../record/describe-step.ts';
 import { numberIn } from '../record/raft-calls.ts';
 import { attemptsOf, type Request, requestsOf, showRequest } from '../record/requests.ts';

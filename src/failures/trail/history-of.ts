@@ -1,10 +1,9 @@
 import { showPath } from '../../harness/nodes/variables/value.ts';
 import type { Json } from '../../testkit/lab-test/observed-run/recorded-run.ts';
-import type { KeyEvent } from '../obligations/key-event.ts';
-import { type Facts, stepsOf } from '../obligations/obligation.ts';
+import { type Facts, type KeyEvent, stepsOf } from '../obligations/obligation.ts';
 import { configsIn } from '../obligations/services/configurations.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
-import { type Difference, describeDifference } from '../own-code/variable-history.ts';
+import { type Difference, describeDifference } from '../own-code/variable.ts';
 import { shorten, showCommand, showOperation } from '../record/describe-step.ts';
 import { type FileOperation, fileOperationsOf, showFileOperation, textOf } from '../record/file-operations.ts';
 import { groupOf } from '../record/raft-calls.ts';
@@ -16,8 +15,7 @@ import { ANY_INDEX } from '../source/syntax.ts';
 import type { History, HistoryRow } from './history.ts';
 import { holdingsOf, pathsMarked } from './holdings.ts';
 import { changesOfIndex, indexOf } from './index-history.ts';
-import { copiesOf } from './touches.ts';
-import type { Trail } from './trail.ts';
+import { copiesOf, type Trail } from './trail.ts';
 
 interface Known extends Facts {
   code: ParsedCode;

@@ -7,6 +7,7 @@ import type { ParsedCode } from '../own-code/parsed-code.ts';
 import {
   applyChange,
   asValue,
+  type Difference,
   nameIn,
   noVariables,
   overlaps,
@@ -14,7 +15,6 @@ import {
   type Variable,
   variableAt,
 } from '../own-code/variable.ts';
-import type { Difference } from '../own-code/variable-history.ts';
 import { hasVariables } from '../record/completeness.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
 

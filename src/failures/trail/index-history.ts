@@ -1,13 +1,13 @@
 import { showPath, showValue } from '../../harness/nodes/variables/value.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
-import type { KeyEvent } from '../obligations/key-event.ts';
-import { firstOf, type ToldFailure } from '../obligations/obligation.ts';
+import { firstOf, type KeyEvent, type ToldFailure } from '../obligations/obligation.ts';
 import { raftVariables } from '../obligations/raft/raft-variables.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import {
   applyChange,
   asValue,
+  type Difference,
   fieldsOf,
   noVariables,
   overlaps,
@@ -15,7 +15,6 @@ import {
   type Variable,
   variableAt,
 } from '../own-code/variable.ts';
-import type { Difference } from '../own-code/variable-history.ts';
 import { numberIn, raftCalls } from '../record/raft-calls.ts';
 import { accessOf } from '../source/syntax.ts';
 

@@ -1,6 +1,5 @@
 import { showNumber } from '../../base/show-number.ts';
-import type { KeyEvent } from '../obligations/key-event.ts';
-import { cause, msBetween, stepsOf } from '../obligations/obligation.ts';
+import { cause, type KeyEvent, msBetween, stepsOf } from '../obligations/obligation.ts';
 import { raftVariables } from '../obligations/raft/raft-variables.ts';
 import { changeOf } from '../obligations/raft/suspicions.ts';
 import { raftCalls } from '../record/raft-calls.ts';

@@ -1,5 +1,5 @@
 import { showNumber } from '../../base/show-number.ts';
-import type { Evidence } from '../../testkit/lab-test/evidence.ts';
+import type { Evidence } from '../../testkit/lab-test/failure.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedMessage, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { coordinatorOf, exitsOf } from '../obligations/mapreduce/job-steps.ts';

@@ -7,8 +7,17 @@ import { nameOf } from '../record/describe-step.ts';
 import { candidaciesIn, type RaftCall, raftCalls, understands } from '../record/raft-calls.ts';
 import { SlicedRun } from '../slice/sliced-run.ts';
 import { describeSeries, lastEnded, reactionTo, receiverOf, seriesOf } from './exchange.ts';
-import { type Group, liveGroups, notSending, TIMEOUT_MS_MAX } from './group.ts';
-import { eventBeforeEnd, msAt, PATIENCE_MS, timeOf, type Wait } from './wait.ts';
+import {
+  eventBeforeEnd,
+  type Group,
+  liveGroups,
+  msAt,
+  notSending,
+  PATIENCE_MS,
+  TIMEOUT_MS_MAX,
+  timeOf,
+  type Wait,
+} from './wait.ts';
 
 const WINNING = { effect: 'role', field: 'isLeader', isUnchecked: true } as const;
 /** Heartbeats come more often than this. */

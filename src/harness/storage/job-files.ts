@@ -1,8 +1,7 @@
 import { posix } from 'node:path';
 import { known } from '../../base/assert.ts';
 import { FILE_CALLS, natural, PROCESS_CALLS, position } from '../nodes/go/files/file-calls.ts';
-import { attempt, FileError } from '../nodes/go/files/file-error.ts';
-import type { Inode } from '../nodes/go/files/inodes.ts';
+import { attempt, FileError, type Inode } from '../nodes/go/files/inodes.ts';
 import { HAND_OUT, labFiles } from '../nodes/go/files/node-files.ts';
 import { OPEN_FLAGS, ProcessFiles } from '../nodes/go/files/process-files.ts';
 import { EPOCH_S } from '../nodes/go/go-clock.ts';

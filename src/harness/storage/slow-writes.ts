@@ -1,5 +1,4 @@
-import { attempt, FileError } from '../nodes/go/files/file-error.ts';
-import type { Inode } from '../nodes/go/files/inodes.ts';
+import { attempt, FileError, type Inode } from '../nodes/go/files/inodes.ts';
 import type { ProcessFiles } from '../nodes/go/files/process-files.ts';
 
 /** A write in progress. */

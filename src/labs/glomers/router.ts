@@ -6,8 +6,7 @@ import { ONE_WAY, type Rpc } from '../../harness/network/rpc.ts';
 import { STANDALONE } from '../../harness/nodes/protocol.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
-import { evidence, type Sighting } from '../../testkit/lab-test/evidence.ts';
-import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import { evidence, PropertyViolated, type Sighting } from '../../testkit/lab-test/failure.ts';
 import { type OutputFlaw, wordsOfFlaw } from '../../testkit/lab-test/observations/glomers.ts';
 import { formatBody, formatValue, typeOf } from '../../testkit/lab-test/observations/maelstrom-words.ts';
 import {

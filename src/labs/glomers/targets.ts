@@ -1,6 +1,5 @@
 import { showNumber } from '../../base/show-number.ts';
-import { type Evidence, evidence } from '../../testkit/lab-test/evidence.ts';
-import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import { type Evidence, evidence, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import type { Figures } from '../../testkit/lab-test/observations/maelstrom-words.ts';
 import type { Cost } from '../../testkit/lab-test/observations/spreading.ts';
 import { efficientBroadcast } from './contract.ts';

@@ -1,5 +1,4 @@
-import { expectFound, failPut } from '../../testkit/key-value/versioned/expect-answer.ts';
-import type { VersionedClerk } from '../../testkit/key-value/versioned/versioned-clerk.ts';
+import { expectFound, failPut, type VersionedClerk } from '../../testkit/key-value/versioned/versioned-clerk.ts';
 import type { Kvraft1Cluster } from './cluster.ts';
 
 /** The original goes on for ever. Each version needs a lost reply, so no correct service comes near this number. */

@@ -7,8 +7,7 @@ import { AROUND_CONFIRMATION } from '../../testkit/key-value/read-around-confirm
 import { ELECTION_MS } from '../../testkit/key-value/service-group.ts';
 import { expectSizes } from '../../testkit/key-value/sizes.ts';
 import { certainRefusal } from '../../testkit/key-value/versioned/certain-refusal.ts';
-import { putNext } from '../../testkit/key-value/versioned/put-next.ts';
-import type { VersionedClerk } from '../../testkit/key-value/versioned/versioned-clerk.ts';
+import { putNext, type VersionedClerk } from '../../testkit/key-value/versioned/versioned-clerk.ts';
 import { background } from '../../testkit/lab-test/background.ts';
 import type { ShortRuns } from '../../testkit/lab-test/lab-test.ts';
 import { crashAllFor } from '../../testkit/servers/group-steps.ts';

@@ -1,7 +1,7 @@
 import { catchUp, logCompaction } from '../../contract/raft.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { FinalPhase } from '../../testkit/lab-test/final-phase.ts';
-import { repair } from '../../testkit/servers/repair.ts';
+import { repair } from '../../testkit/servers/server-group.ts';
 import type { RaftCluster } from './cluster.ts';
 import { SNAPSHOT_INTERVAL } from './snapshot-service.ts';
 import { STATE_LIMIT_BYTES, submitMany } from './snapshots/snapshot-rounds.ts';

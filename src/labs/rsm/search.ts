@@ -2,7 +2,7 @@ import { ownResult, submissionsReturn } from '../../contract/rsm.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import { background } from '../../testkit/lab-test/background.ts';
-import { evidence, type Sighting } from '../../testkit/lab-test/evidence.ts';
+import { evidence, type Sighting } from '../../testkit/lab-test/failure.ts';
 import type { LabTest, PreparedTest } from '../../testkit/lab-test/lab-test.ts';
 import { requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
 import { within } from '../../testkit/lab-test/within.ts';

@@ -14,8 +14,8 @@ import {
   expectRebalanced,
   expectSame,
   expectSpread,
-} from './config-checks.ts';
-import type { Groups } from './config-rules.ts';
+  type Groups,
+} from './config-rules.ts';
 import type { CtrlerClerk } from './ctrler-clerk.ts';
 
 /**

@@ -9,11 +9,20 @@ import {
 } from '../../contract/shardctrler.ts';
 import type { World } from '../../harness/world.ts';
 import type { Config } from '../../sdk/shardctrler.ts';
-import type { Evidence } from '../../testkit/lab-test/evidence.ts';
-import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import { type Evidence, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { answerOf, type SeenChange } from '../../testkit/lab-test/observations/config-values.ts';
-import { about, expectGroups, expectLeastMoves, expectNumber, expectRebalanced, goingOnIn } from './config-checks.ts';
-import { type Groups, gidsOf, groupsText, movedShards } from './config-rules.ts';
+import {
+  about,
+  expectGroups,
+  expectLeastMoves,
+  expectNumber,
+  expectRebalanced,
+  type Groups,
+  gidsOf,
+  goingOnIn,
+  groupsText,
+  movedShards,
+} from './config-rules.ts';
 
 export type Change =
   | { op: 'join'; groups: Groups }

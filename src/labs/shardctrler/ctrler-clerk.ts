@@ -1,10 +1,8 @@
 import { administration } from '../../contract/shardctrler.ts';
-import { NodeError } from '../../harness/nodes/node-error.ts';
-import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import { NodeError, type SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import type { Config } from '../../sdk/shardctrler.ts';
-import { type Evidence, evidence } from '../../testkit/lab-test/evidence.ts';
-import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import { type Evidence, evidence, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { namedCall, showReturned } from '../../testkit/lab-test/observations/calls.ts';
 import type { AnswerLog } from '../../testkit/servers/answer-log.ts';
 import { awaitAnswer } from '../../testkit/servers/await-answer.ts';

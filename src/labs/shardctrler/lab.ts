@@ -6,7 +6,7 @@ import { type Least, minimumsOf, requireMinimum } from '../../testkit/lab-test/r
 import { askWithoutMinorities } from '../../testkit/servers/without-minorities.ts';
 import { Admin } from './admin.ts';
 import { CtrlerCluster } from './cluster.ts';
-import { expectGroups } from './config-checks.ts';
+import { expectGroups } from './config-rules.ts';
 import { SHARDCTRLER_ENTRY } from './entry.ts';
 import { Tester } from './originals/tester.ts';
 

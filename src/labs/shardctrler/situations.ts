@@ -2,8 +2,7 @@ import { immutableHistory, minimalTransfer } from '../../contract/shardctrler.ts
 import { situation } from '../../testkit/fault-points/situation.ts';
 import type { ShortRuns } from '../../testkit/lab-test/lab-test.ts';
 import type { Admin } from './admin.ts';
-import { expectGroups } from './config-checks.ts';
-import type { Groups } from './config-rules.ts';
+import { expectGroups, type Groups } from './config-rules.ts';
 import { SHARDCTRLER } from './lab.ts';
 
 /** Lets groups join and leave while moves have left the shards unbalanced. */

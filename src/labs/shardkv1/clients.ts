@@ -1,6 +1,6 @@
 import { expectPorcupine } from '../../testkit/key-value/versioned/expect-porcupine.ts';
-import { workUntil } from '../../testkit/key-value/versioned/put-next.ts';
 import { RacingClients } from '../../testkit/key-value/versioned/racing-clients.ts';
+import { workUntil } from '../../testkit/key-value/versioned/versioned-clerk.ts';
 import { background } from '../../testkit/lab-test/background.ts';
 import { withCauses } from '../../testkit/lab-test/failure.ts';
 import { MIGRATION_CAUSES, type Shardkv1Cluster } from './cluster.ts';

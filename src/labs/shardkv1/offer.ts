@@ -2,7 +2,7 @@ import { key2shard } from '../../sdk/shardkv1.ts';
 import { lagOfGroups } from '../../testkit/servers/lag.ts';
 import { type Offer, withStore } from '../../testkit/servers/playground.ts';
 import { CHANGE_MS, Shardkv1Cluster } from './cluster.ts';
-import { FIRST_GID, firstConfig } from './configs.ts';
+import { FIRST_GID, firstConfig } from './controller.ts';
 import { SHARDKV1_ENTRY } from './entry.ts';
 
 export const SHARDKV1_OFFER: Offer = {

@@ -2,16 +2,14 @@ import { known } from '../../base/assert.ts';
 import { shardsAreSpread } from '../../contract/sharding.ts';
 import { changesEnd, configChanges } from '../../contract/shardkv1.ts';
 import { key2shard, type ShardConfig } from '../../sdk/shardkv1.ts';
-import { failGet } from '../../testkit/key-value/versioned/expect-answer.ts';
-import type { VersionedClerk } from '../../testkit/key-value/versioned/versioned-clerk.ts';
+import { failGet, type VersionedClerk } from '../../testkit/key-value/versioned/versioned-clerk.ts';
 import { background } from '../../testkit/lab-test/background.ts';
 import { asFurtherCheck, beyondCourse } from '../../testkit/lab-test/checks.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { within } from '../../testkit/lab-test/within.ts';
 import { awaitAnswer } from '../../testkit/servers/await-answer.ts';
 import { type KnownValues, type Shardkv1Cluster, spreadValues } from './cluster.ts';
-import { FIRST_GID } from './configs.ts';
-import { type Controller, wrongConfig } from './controller.ts';
+import { type Controller, FIRST_GID, wrongConfig } from './controller.ts';
 
 const BETWEEN_CHANGES_MS = 200;
 const SILENCE_MS = 2_000;

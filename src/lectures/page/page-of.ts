@@ -1,7 +1,7 @@
 import { packagePath } from '../../base/package-path.ts';
 import type { ExplainedRun } from '../../pages/render-run-page.ts';
+import type { RecordedQuestion } from '../play-question.ts';
 import type { Question, RuleOff } from '../question.ts';
-import type { RecordedQuestion } from '../record-question.ts';
 import { isRecorded, RECORDING_NOTE } from '../recordings.ts';
 
 /** Every event of one run, for a page on which the answers to the clients are marked. */

@@ -1,7 +1,7 @@
 import { html, type Markup } from '../../pages/markup.ts';
 import { renderPage } from '../../pages/render-page.ts';
+import type { RecordedQuestion } from '../play-question.ts';
 import type { Question, RuleOff } from '../question.ts';
-import type { RecordedQuestion } from '../record-question.ts';
 import { isRecorded } from '../recordings.ts';
 import { type ShortScene, sideBySide } from '../scene/side-by-side.ts';
 import { drawScene } from './draw-scene.ts';

@@ -1,12 +1,11 @@
 import { existsSync, lstatSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
-import { realPath } from '../../base/real-path.ts';
-import { shownPath } from '../../base/shown-path.ts';
+import { realPath, shownPath } from '../../base/paths.ts';
 import { shownText } from '../../base/shown-text.ts';
 import type { LabsConfig, LoadedScenarios } from '../../config/load-config.ts';
 import { folderTree } from '../../submission/folder-tree.ts';
-import { stubDigest } from '../../submission/typescript/is-stub.ts';
+import { stubDigest } from '../../submission/typescript/locate.ts';
 import type { DeclaredScenario } from '../../testkit/lab-test/user-scenario.ts';
 import type { ScenarioOrigins } from '../options.ts';
 import { hides, homeOf, refuseImports } from './add-scenarios.ts';

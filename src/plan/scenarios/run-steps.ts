@@ -5,7 +5,7 @@ import { childEnvironment } from '../../base/child-environment.ts';
 import { LabsError } from '../../base/errors.ts';
 import { lackedMemory } from '../../base/machine-trouble.ts';
 import { packagePath } from '../../base/package-path.ts';
-import { shownPath } from '../../base/shown-path.ts';
+import { shownPath } from '../../base/paths.ts';
 import { shownText } from '../../base/shown-text.ts';
 import { findSandbox } from '../../sandbox/find-sandbox.ts';
 import {

@@ -1,5 +1,4 @@
-import type { ReportFacts } from '../facts.ts';
-import type { ReportFormat } from '../format.ts';
+import type { ReportFacts, ReportFormat } from '../format.ts';
 import { markedText, outcomeLine } from '../outcome-text.ts';
 import { outcomesOf, type TestOutcome } from '../test-outcome.ts';
 

@@ -1,5 +1,4 @@
-import type { ReportFacts } from '../facts.ts';
-import type { ReportFormat } from '../format.ts';
+import type { ReportFacts, ReportFormat } from '../format.ts';
 import { nameOf, outcomesOf } from '../test-outcome.ts';
 
 /**

@@ -1,6 +1,5 @@
 import { withoutWithheld } from '../combine-documents.ts';
-import type { ReportFacts } from '../facts.ts';
-import type { ReportFormat } from '../format.ts';
+import type { ReportFacts, ReportFormat } from '../format.ts';
 import { accountText, warningsOf } from '../losses.ts';
 import { machineNote } from '../machine-note.ts';
 import { markedText } from '../outcome-text.ts';

@@ -1,6 +1,5 @@
 import type { PartReport } from '../document.ts';
-import type { ReportFacts } from '../facts.ts';
-import type { ReportFormat } from '../format.ts';
+import type { ReportFacts, ReportFormat } from '../format.ts';
 import { outcomeLine, outcomeText, placeOf } from '../outcome-text.ts';
 import { countVerdicts, outcomesOf, outcomesOfPart, type TestOutcome } from '../test-outcome.ts';
 

@@ -3,7 +3,7 @@ import { SourceMap, type SourceMapPayload } from 'node:module';
 import { basename, dirname, resolve } from 'node:path';
 import { type BuildFailure, build, type Plugin } from 'esbuild';
 import { known } from '../../base/assert.ts';
-import { isOutside } from '../../base/is-outside.ts';
+import { isOutside } from '../../base/paths.ts';
 import { quoteLine } from '../../testkit/lab-test/root-cause.ts';
 import type { ScenarioLine, ScenarioScript } from '../../testkit/lab-test/user-scenario.ts';
 import { instrument } from './instrument.ts';

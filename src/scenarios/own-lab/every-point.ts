@@ -2,10 +2,11 @@ import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import { atEveryPoint } from '../../testkit/fault-points/at-every-point.ts';
 import { HANDLED_MS, lateRequest, MESSAGE_FAULTS } from '../../testkit/fault-points/message-faults.ts';
-import type { PointFault, PointRun } from '../../testkit/fault-points/point-run.ts';
 import {
   type DrawnEvent,
   type Point,
+  type PointFault,
+  type PointRun,
   type SmallWorkload,
   watchRpcs,
 } from '../../testkit/fault-points/small-workload.ts';

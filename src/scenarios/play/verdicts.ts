@@ -4,7 +4,7 @@ import { delaysMessages } from '../../harness/holds.ts';
 import type { World } from '../../harness/world.ts';
 import { Inconclusive, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { isOfLiveness } from '../../testkit/lab-test/hangs.ts';
-import type { Words } from '../../testkit/lab-test/observations/kind.ts';
+import type { Words } from '../../testkit/lab-test/observations/queries.ts';
 import { Mistake } from '../mistake.ts';
 
 export const SCENARIO_WORKS: Property = {

@@ -1,5 +1,5 @@
 import { dirname, join } from 'node:path';
-import { ChildPool, type ChildPoolOptions } from '../../harness/nodes/process/child-pool.ts';
+import { ChildPool, type ChildPoolOptions } from '../../harness/nodes/process/child.ts';
 import { BrokenChannel } from '../../harness/nodes/process/frames.ts';
 import { describeDeath } from '../../harness/nodes/process/nodes-died.ts';
 import type { OpenRealm, Realm, RealmOwner } from '../protocol.ts';

@@ -6,8 +6,7 @@ import { type Fields, FROM_ZERO } from '../expect-value.ts';
 import { Mistake } from '../mistake.ts';
 import type { Context } from '../play/context.ts';
 import { largestLast } from '../play/scenario-faults.ts';
-import { checked, fields, type Kind, nodes, optional, server, servers } from './arguments.ts';
-import { expose, type Table } from './expose.ts';
+import { checked, expose, fields, type Kind, nodes, optional, server, servers, type Table } from './expose.ts';
 import { simulationVerbs } from './simulation-verbs.ts';
 
 /** A message that is under way when labs ends the faults must leave a wait enough time. */

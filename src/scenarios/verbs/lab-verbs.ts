@@ -9,8 +9,18 @@ import { Mistake } from '../mistake.ts';
 import type { Context } from '../play/context.ts';
 import type { Call } from '../play/driver.ts';
 import { failedAssertion } from '../play/verdicts.ts';
-import { awakeServer, checked, type Kind, optional, server, servers, text } from './arguments.ts';
-import { expose, type Table, type Verb } from './expose.ts';
+import {
+  awakeServer,
+  checked,
+  expose,
+  type Kind,
+  optional,
+  server,
+  servers,
+  type Table,
+  text,
+  type Verb,
+} from './expose.ts';
 
 /** A short history is checked after each operation, so that a failure names the line with the wrong result. */
 export const CHECKED_OPERATIONS = 50;

@@ -2,7 +2,7 @@ import { dirname, relative, sep } from 'node:path';
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
 import { listNames } from '../../base/first-names.ts';
-import { shownPath } from '../../base/shown-path.ts';
+import { shownPath } from '../../base/paths.ts';
 import type { WorkloadName } from '../../labs/glomers/workloads/registry.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { type Program, sharedDepth } from './find-programs.ts';

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
-import { isOutside } from '../../base/is-outside.ts';
+import { isOutside } from '../../base/paths.ts';
 import type { StandaloneTarget } from '../go/go-target.ts';
 import { GO_MAIN, readSource } from './find-programs.ts';
 

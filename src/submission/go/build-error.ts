@@ -1,18 +1,16 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { type ErrorPlace, LabsError } from '../../base/errors.ts';
-import { isOutside } from '../../base/is-outside.ts';
 import { troubleIn } from '../../base/machine-trouble.ts';
-import { shownPath } from '../../base/shown-path.ts';
+import { isOutside, shownPath } from '../../base/paths.ts';
 import { orNothing } from '../or-nothing.ts';
 import { unfinishedBuild } from '../unfinished-build.ts';
-import { howToGetGo, minorVersion, unsupportedGo } from './go-versions.ts';
 import { isIn } from './module-file.ts';
 import { ownName } from './overlay.ts';
 import { ownColumn } from './own-column.ts';
 import { otherSignature } from './signatures/other-signature.ts';
 import type { CalledPackage } from './signatures/tester-calls.ts';
-import type { Toolchain } from './toolchain.ts';
+import { howToGetGo, minorVersion, type Toolchain, unsupportedGo } from './toolchain.ts';
 
 /** Of many errors the first ones are shown. */
 const LINES_MAX = 12;

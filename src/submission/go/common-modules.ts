@@ -7,8 +7,7 @@ import { readSource } from '../glomers/find-programs.ts';
 import { directivesIn } from '../glomers/go-module.ts';
 import { callGo } from './call-go.ts';
 import { type GoTarget, staffOf } from './go-target.ts';
-import { minorVersion } from './go-versions.ts';
-import { type Toolchain, withoutAddresses } from './toolchain.ts';
+import { minorVersion, type Toolchain, withoutAddresses } from './toolchain.ts';
 import { inWorkFolder } from './work-folder.ts';
 
 /** Modules that `labs` downloads by itself (docs/reference/go.md). A submission cannot make it ask for any other. */

@@ -2,15 +2,13 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, posix, relative, sep } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
-import { digestOf } from '../cache.ts';
+import { digestOf, LastAnswer } from '../cache.ts';
 import { stampOf } from '../folder-tree.ts';
 import { readSource } from '../glomers/find-programs.ts';
 import { directivesIn } from '../glomers/go-module.ts';
-import { LastAnswer } from '../last-answer.ts';
 import { type GoTarget, isTestTarget } from './go-target.ts';
-import { howToGetGo, isLater, minorVersion } from './go-versions.ts';
 import { goFiles } from './source-files.ts';
-import type { Toolchain } from './toolchain.ts';
+import { howToGetGo, isLater, minorVersion, type Toolchain } from './toolchain.ts';
 
 /** The part of a `go.mod` that matters for the build. */
 export interface ModuleFile {

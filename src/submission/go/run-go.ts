@@ -2,8 +2,7 @@ import { execFile } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
 import { exhaustedMachine } from './build-error.ts';
-import { unsupportedGo } from './go-versions.ts';
-import { FEW_THREADS, type Toolchain } from './toolchain.ts';
+import { FEW_THREADS, type Toolchain, unsupportedGo } from './toolchain.ts';
 
 const LINES_MAX = 6;
 

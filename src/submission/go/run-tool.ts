@@ -14,8 +14,7 @@ import { type JsTable, type JsValue, JsValues, table } from '../../harness/nodes
 import { compileModule, type WasmModule } from '../../harness/nodes/go/web-assembly.ts';
 import { readCached } from '../cache.ts';
 import { unfinishedBuild } from '../unfinished-build.ts';
-import { isTested, unsupportedGo } from './go-versions.ts';
-import { FEW_THREADS, folderForPrograms, type Toolchain } from './toolchain.ts';
+import { FEW_THREADS, folderForPrograms, isTested, type Toolchain, unsupportedGo } from './toolchain.ts';
 import { inWorkFolderSync } from './work-folder.ts';
 
 /** The fields that `src/sdk/go/prepare` reads. */

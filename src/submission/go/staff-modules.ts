@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { filesBelow } from '../../base/files-below.ts';
-import { realPath } from '../../base/real-path.ts';
+import { realPath } from '../../base/paths.ts';
 import { digestOf, writableFolder } from '../cache.ts';
 import { readSource } from '../glomers/find-programs.ts';
 import { directivesIn, folderWith, localModules } from '../glomers/go-module.ts';

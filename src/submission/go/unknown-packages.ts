@@ -1,10 +1,9 @@
 import { basename, join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
+import { shownPath } from '../../base/paths.ts';
 import { shellWord } from '../../base/shell-word.ts';
-import { shownPath } from '../../base/shown-path.ts';
-import type { LabTree } from './go-target.ts';
+import { type LabTree, labFolders } from './go-target.ts';
 import { testedFolders } from './go-test/go-package.ts';
-import { labFolders } from './lab-tree.ts';
 import { KNOWN_HAND_OUTS } from './signatures/other-signature.ts';
 
 /** Packages of the course that have tests of themselves, which nobody grades. */

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { realPath } from '../../base/real-path.ts';
+import { realPath } from '../../base/paths.ts';
 
 /** Does some work in a temporary folder, which is removed afterwards. The work gets its real path. */
 export async function inWorkFolder<Result>(work: (folder: string) => Promise<Result>): Promise<Result> {

@@ -1,6 +1,6 @@
 import { relative } from 'node:path';
-import { realPath } from '../../base/real-path.ts';
-import { HANDOUT_COURSE } from '../../labs/courses/original-course.ts';
+import { realPath } from '../../base/paths.ts';
+import { HANDOUT_COURSE } from '../../labs/courses/course.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { GO_WORDING } from '../go/advise.ts';
 import { GO } from '../go/go-submission.ts';

@@ -1,21 +1,25 @@
 import { existsSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { groupsOf } from '../../base/group-by.ts';
-import { glanceAtTests, isBuilt, type ListedTest, listTests } from '../../config/handout/list-tests.ts';
-import { nameTests, partInName, usualPart } from '../../config/handout/name-tests.ts';
+import {
+  glanceAtTests,
+  isBuilt,
+  type ListedTest,
+  listTests,
+  nameTests,
+  partInName,
+  usualPart,
+} from '../../config/handout/list-tests.ts';
 import { settingsOf } from '../../config/handout/resolve-handout.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { requiredPoints } from '../../config/resolve-config.ts';
-import type { Course } from '../../labs/courses/course.ts';
-import { originalCourse } from '../../labs/courses/original-course.ts';
-import { withPolicy } from '../../labs/courses/suite.ts';
+import { type Course, originalCourse, withPolicy } from '../../labs/courses/course.ts';
 import { isPortOf, type LabTest, partOf, repeatsTest } from '../../testkit/lab-test/lab-test.ts';
 import type { MachineName, Original } from '../../testkit/lab-test/original.ts';
 import { policyOf } from '../../testkit/lab-test/policy.ts';
 import { folderWith } from '../glomers/go-module.ts';
-import type { LabTree } from '../go/go-target.ts';
+import { containsLab, findLabTree, folderOf, type LabTree, labFolders } from '../go/go-target.ts';
 import { rootOf } from '../go/go-test/go-package.ts';
-import { containsLab, findLabTree, folderOf, labFolders } from '../go/lab-tree.ts';
 import { misfitOf } from '../go/signatures/misfit.ts';
 import { goFiles } from '../go/source-files.ts';
 import { testBuild } from './test-build.ts';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join, posix, relative, sep } from 'node:path';
 import { type ErrorPlace, isLabsError, LabsError } from '../../base/errors.ts';
 import { listNames } from '../../base/first-names.ts';
-import { shownPath } from '../../base/shown-path.ts';
+import { shownPath } from '../../base/paths.ts';
 import { headOf } from '../../config/handout/compiled-files.ts';
 import { type Files, type LaidOver, starterOf } from './lay-over.ts';
 

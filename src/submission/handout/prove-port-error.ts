@@ -1,8 +1,7 @@
 import { join, relative } from 'node:path';
 import { isLabsError, LabsError } from '../../base/errors.ts';
-import type { LabTree } from '../go/go-target.ts';
+import { folderOf, type LabTree } from '../go/go-target.ts';
 import { Originals, type OriginalsRequest } from '../go/go-test/originals.ts';
-import { folderOf } from '../go/lab-tree.ts';
 import { doesNotCompile } from '../go/probe.ts';
 import { goFiles } from '../go/source-files.ts';
 

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { type ErrorPlace, LabsError } from '../../base/errors.ts';
 import { matchesGlobs, nameFitting } from '../../base/globs.ts';
-import { shownPath } from '../../base/shown-path.ts';
+import { shownPath } from '../../base/paths.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { readSource } from '../glomers/find-programs.ts';
 import { moduleName } from '../glomers/go-module.ts';

@@ -4,8 +4,7 @@ import { firstNames } from '../../base/first-names.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { folderTree } from '../folder-tree.ts';
 import { orNothing } from '../or-nothing.ts';
-import { mayBeSolution } from './is-stub.ts';
-import { usualPlaces } from './locate.ts';
+import { mayBeSolution, usualPlaces } from './locate.ts';
 
 const TOLD_MAX = 3;
 

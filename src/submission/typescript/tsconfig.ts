@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
-import { isOutside } from '../../base/is-outside.ts';
-import { shownPath } from '../../base/shown-path.ts';
+import { isOutside, shownPath } from '../../base/paths.ts';
 import { shownText } from '../../base/shown-text.ts';
 import type { Grading } from '../submission.ts';
 import { foldersAbove } from './folders-above.ts';

@@ -5,10 +5,8 @@ import type { ShortRuns } from '../lab-test/lab-test.ts';
 import type { SentRequest } from '../search/stale-requests.ts';
 import { atEveryPoint } from './at-every-point.ts';
 import { deliverAll, keepRequests } from './message-faults.ts';
-import type { PointFault, PointRun } from './point-run.ts';
-import { type SmallWorkload, watchRpcs } from './small-workload.ts';
-import type { Shards, Store } from './store.ts';
-import { StoreClients } from './store-clients.ts';
+import { type PointFault, type PointRun, type SmallWorkload, watchRpcs } from './small-workload.ts';
+import { type Shards, type Store, StoreClients } from './store.ts';
 
 /** Both groups have taken a configuration by then, or have applied a request, in most designs. */
 const SETTLING_MS = 250;

@@ -3,10 +3,8 @@ import type { Reader } from '../key-value/read-without-minorities.ts';
 import { expectSizes, isTrimmed } from '../key-value/sizes.ts';
 import type { ShortRuns } from '../lab-test/lab-test.ts';
 import { atEveryPoint } from './at-every-point.ts';
-import type { PointRun } from './point-run.ts';
-import type { SmallWorkload } from './small-workload.ts';
-import type { Store } from './store.ts';
-import { StoreClients } from './store-clients.ts';
+import type { PointRun, SmallWorkload } from './small-workload.ts';
+import { type Store, StoreClients } from './store.ts';
 
 /** So many entries of this length exceed the limit of a log that is trimmed at a kilobyte. */
 const FILLING = { entries: 20, chars: 500 };

@@ -1,7 +1,7 @@
 import { versionedKvModel } from 'porcupine-ts';
 import type { KvOperation, VersionedOperation } from '../../checker/kv-history.ts';
 import { abbreviate } from '../../harness/trace/abbreviate.ts';
-import { type Evidence, evidence, type Sighting } from '../lab-test/evidence.ts';
+import { type Evidence, evidence, type Sighting } from '../lab-test/failure.ts';
 import { showEnd } from '../lab-test/observations/anomalies.ts';
 import type { Answer } from '../servers/answer-log.ts';
 import type { AppliedLog } from '../servers/applied-log.ts';

@@ -1,6 +1,6 @@
 import { promptReplication } from '../../contract/replicated.ts';
 import { LABRPC } from '../../harness/network/profile.ts';
-import { type Evidence, evidence } from '../lab-test/evidence.ts';
+import { type Evidence, evidence } from '../lab-test/failure.ts';
 import type { Lag } from '../lab-test/lab-test.ts';
 import type { Cluster } from '../servers/cluster.ts';
 

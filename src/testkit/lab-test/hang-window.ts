@@ -2,7 +2,7 @@ import type { Rpc } from '../../harness/network/rpc.ts';
 import { EVENT, type NodeEvent } from '../../harness/nodes/protocol.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
-import type { Clock } from './evidence.ts';
+import type { Clock } from './failure.ts';
 
 /** A client's operation. */
 export interface TimedCall {

@@ -2,8 +2,7 @@ import { showTimes } from '../../base/show-number.ts';
 import type { Property } from '../../contract/contract.ts';
 import type { Series } from '../../harness/repeats.ts';
 import { abbreviate } from '../../harness/trace/abbreviate.ts';
-import { evidence } from './evidence.ts';
-import { Inconclusive } from './failure.ts';
+import { evidence, Inconclusive } from './failure.ts';
 import { withoutType } from './go-names.ts';
 
 const makesProgress: Property = {

@@ -1,7 +1,7 @@
 import type { Rpc } from '../../harness/network/rpc.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
-import { type Clock, type Evidence, evidence, type Sighting } from '../lab-test/evidence.ts';
+import { type Clock, type Evidence, evidence, type Sighting } from '../lab-test/failure.ts';
 import type { AppliedLog } from './applied-log.ts';
 
 /** A server's answer to a client. */

@@ -4,8 +4,7 @@ import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
 import { abbreviate } from '../../harness/trace/abbreviate.ts';
 import type { SnapshotSighting } from '../../sdk/programs/observe-raft.ts';
-import { type Clock, type Evidence, evidence, type Sighting } from '../lab-test/evidence.ts';
-import { PropertyViolated } from '../lab-test/failure.ts';
+import { type Clock, type Evidence, evidence, PropertyViolated, type Sighting } from '../lab-test/failure.ts';
 import type { Observation } from '../lab-test/observations/observation.ts';
 import { cut } from '../lab-test/observations/queries.ts';
 

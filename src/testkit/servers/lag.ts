@@ -1,6 +1,6 @@
 import { showNumber } from '../../base/show-number.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import { type Evidence, evidence } from '../lab-test/evidence.ts';
+import { type Evidence, evidence } from '../lab-test/failure.ts';
 import type { Lag } from '../lab-test/lab-test.ts';
 import type { Refusals } from './refusals.ts';
 import type { ServerGroup } from './server-group.ts';

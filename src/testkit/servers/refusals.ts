@@ -1,6 +1,6 @@
 import type { Rpc } from '../../harness/network/rpc.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import type { Clock } from '../lab-test/evidence.ts';
+import type { Clock } from '../lab-test/failure.ts';
 import { withoutType } from '../lab-test/go-names.ts';
 
 /** The requests that one server has refused since it last got on. */

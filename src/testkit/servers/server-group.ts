@@ -1,7 +1,7 @@
 import type { Rule } from '../../contract/contract.ts';
 import { electionSafety, leaderElection } from '../../contract/raft.ts';
-import { NodeError } from '../../harness/nodes/node-error.ts';
-import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import { isPoor, type Link, USUAL_QUALITY } from '../../harness/network/link.ts';
+import { NodeError, type SimNode } from '../../harness/nodes/sim-node.ts';
 import { isPaused, majorityOf } from '../../harness/obstacles/majority.ts';
 import type { World } from '../../harness/world.ts';
 import type { RaftState } from '../../sdk/raft.ts';
@@ -231,4 +231,24 @@ export class ServerGroup extends Cluster {
     if (cutOff.length > 0) this.faults.inject({ kind: 'mute', node: node.id, to: idsOf(cutOff) });
     if (reachable.length > 0) this.faults.inject({ kind: 'reconnect', node: node.id, to: idsOf(reachable) });
   }
+}
+
+/** Ends the faults that are left in some groups and between them. The links of clients stay as they are. */
+export function repair(cluster: Cluster, groups: readonly ServerGroup[]): void {
+  const { network } = cluster.world;
+  const servers = groups.flatMap((group) => group.servers);
+  const ids = idsOf(servers);
+  const hasLink = (isIt: (link: Link) => boolean) =>
+    ids.some((from) => ids.some((to) => from !== to && isIt(network.link(from, to))));
+  if (!network.isReliable || network.isReorderingReplies) {
+    cluster.faults.inject({ kind: 'network-mode', isReliable: true, isReorderingReplies: false });
+  }
+  for (const group of groups) {
+    if (group.connected.length < group.servers.length) group.heal();
+    group.restart(...group.others(...group.running));
+  }
+  if (hasLink(({ isEnabled }) => !isEnabled)) cluster.separate(servers);
+  if (hasLink(({ isCut }) => isCut)) cluster.stopDropping({ from: servers, to: servers });
+  if (hasLink(isPoor)) cluster.changeLinks(USUAL_QUALITY, servers, servers);
+  for (const server of servers) if ((server.clock?.rate ?? 1) !== 1) cluster.setClock(server, 1);
 }

@@ -2,8 +2,7 @@ import { replication } from '../../contract/replicated.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { FinalPhase } from '../lab-test/final-phase.ts';
 import type { Cluster } from './cluster.ts';
-import { repair } from './repair.ts';
-import type { ServerGroup } from './server-group.ts';
+import { repair, type ServerGroup } from './server-group.ts';
 
 /** The questions at the end of a test, about everything that was acknowledged in it. */
 export interface Inquiry<Question> {

@@ -11,7 +11,7 @@ import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
 import type { ProbedFile } from '../../submission/probed-file.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import type { LabTest } from '../../testkit/lab-test/lab-test.ts';
-import type { PlannedRun } from '../../verdict/planned-run.ts';
+import type { PlannedRun } from '../../verdict/run-result.ts';
 
 /** The code and the tests that a student's page is about, as the command line and the config choose them. */
 export interface Project {

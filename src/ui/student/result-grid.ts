@@ -11,12 +11,13 @@ import { type BuildErrors, noPortResult, standsInFor } from '../../round/stand-i
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { isSearch, type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
 import { concernsOneLab } from '../../verdict/build-errors.ts';
-import { isLuckTrial, type PlannedRun } from '../../verdict/planned-run.ts';
 import { VERDICTS } from '../../verdict/points.ts';
 import {
   type FinishedRun,
+  isLuckTrial,
   isPending,
   LIMITS,
+  type PlannedRun,
   type RunResult,
   type SkipReason,
   skippedResult,

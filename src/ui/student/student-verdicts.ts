@@ -1,5 +1,5 @@
 import { basename, resolve } from 'node:path';
-import { hasExtraTests } from '../../labs/courses/suite.ts';
+import { hasExtraTests } from '../../labs/courses/course.ts';
 import type { CauseView, Status, TestView } from '../../pages/student-data.ts';
 import { asideLines } from '../../report/asides.ts';
 import { causeRows, reachOf } from '../../report/cause-text.ts';
@@ -9,9 +9,7 @@ import { gradedPart } from '../../report/graded-part.ts';
 import { judge } from '../../report/judgement.ts';
 import { codeIn, codeText } from '../../report/quoted-code.ts';
 import { type VerdictLine, verdictLines } from '../../report/verdict-lines.ts';
-import { isFurtherSearch } from '../../verdict/planned-run.ts';
-import type { FinishedRun } from '../../verdict/run-result.ts';
-import { isPending, skippedResult } from '../../verdict/run-result.ts';
+import { type FinishedRun, isFurtherSearch, isPending, skippedResult } from '../../verdict/run-result.ts';
 import { editorLink } from './problem.ts';
 import type { Project } from './project.ts';
 import { isCurrent, plannedRunOf, type Row, type Slot } from './result-grid.ts';

@@ -1,7 +1,7 @@
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { lossesOf } from '../../../src/class/grades/lost-points.ts';
+import { lossesOf } from '../../../src/class/grades/adjusted-points.ts';
 import { Desk, HAS_SANDBOX } from '../../desk.ts';
 import { gradesIn } from '../../example-class.ts';
 import { buggyReference } from '../../scenario/search/buggy.ts';

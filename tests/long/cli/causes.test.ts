@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { cpSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { EXIT } from '../../../src/base/exit-code.ts';
+import { EXIT } from '../../../src/base/errors.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { labsCommand } from '../../../src/cli/labs-command.ts';
 import { labs } from '../../cli/in-process.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { findSystem } from '../../../src/cli/compare/compare-choice.ts';
-import { readySystems } from '../../../src/cli/compare/ready-systems.ts';
+import { readySystems } from '../../../src/cli/compare/compare-systems.ts';
 import type { ComparedSystem } from '../../../src/compare/comparison.ts';
 import type { Proportion } from '../../../src/compare/papers/proportions.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';

@@ -3,7 +3,7 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { known } from '../../../src/base/assert.ts';
-import { exitCodeOf } from '../../../src/base/exit-code.ts';
+import { exitCodeOf } from '../../../src/base/errors.ts';
 import { openProject } from '../../../src/cli/ui/run-ui.ts';
 import type { ReportDocument } from '../../../src/report/document.ts';
 import { reportSchema } from '../../../src/report/schema.ts';

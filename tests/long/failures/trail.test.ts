@@ -4,7 +4,7 @@ import { brokenOnTrail } from '../../../src/failures/obligations/proofs.ts';
 import { attemptsOf } from '../../../src/failures/record/requests.ts';
 import { taskAttemptsOf } from '../../../src/failures/record/task-attempts.ts';
 import { trailOf } from '../../../src/failures/trail/trail.ts';
-import type { Evidence } from '../../../src/testkit/lab-test/evidence.ts';
+import type { Evidence } from '../../../src/testkit/lab-test/failure.ts';
 import type { RecordedRun } from '../../../src/testkit/lab-test/observed-run/recorded-run.ts';
 import { labs } from '../../cli/in-process.ts';
 import { buggyReference, inFile } from '../../scenario/search/buggy.ts';

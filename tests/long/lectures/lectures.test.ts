@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { SYSTEM_BUGS } from '../../../reference/planted-bugs/systems/index.ts';
-import { ruleOffOf } from '../../../src/lectures/play-question.ts';
-import { recordQuestion } from '../../../src/lectures/record-question.ts';
+import { recordQuestion, ruleOffOf } from '../../../src/lectures/play-question.ts';
 import { LECTURES } from '../../../src/lectures/registry.ts';
 import { wordsOf } from '../../../src/lectures/scene/scene.ts';
 import { sideBySide } from '../../../src/lectures/scene/side-by-side.ts';

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { RandomStream } from '../../../src/base/random.ts';
 import { Program } from '../../../src/failures/source/program.ts';
-import type { AddedPrint } from '../../../src/prints/added-print.ts';
+import type { AddedPrint } from '../../../src/prints/probe-plan.ts';
 import { type Replay, sourcesOf } from '../../../src/prints/replay.ts';
 import { withPrints } from '../../../src/prints/with-prints.ts';
 import { changedReference } from '../../go/changed-reference.ts';

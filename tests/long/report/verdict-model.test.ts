@@ -7,7 +7,7 @@ import { packagePath } from '../../../src/base/package-path.ts';
 import type { ScheduleRules } from '../../../src/execution/schedule/rules.ts';
 import { schedule } from '../../../src/execution/schedule/schedule.ts';
 import { makePlan } from '../../../src/plan/make-plan.ts';
-import { runContext } from '../../../src/plan/run-context.ts';
+import { runContext } from '../../../src/plan/plan.ts';
 import { causesOf } from '../../../src/report/causes.ts';
 import { makeDocument } from '../../../src/report/document.ts';
 import { judge } from '../../../src/report/judgement.ts';
@@ -17,8 +17,13 @@ import { verdictLines } from '../../../src/report/verdict-lines.ts';
 import { noPortResult } from '../../../src/round/stand-ins.ts';
 import type { LabTest } from '../../../src/testkit/lab-test/lab-test.ts';
 import type { RunFailure } from '../../../src/testkit/lab-test/test-run.ts';
-import type { PlannedRun } from '../../../src/verdict/planned-run.ts';
-import { type FinishedRun, isPending, type RunResult, skippedResult } from '../../../src/verdict/run-result.ts';
+import {
+  type FinishedRun,
+  isPending,
+  type PlannedRun,
+  type RunResult,
+  skippedResult,
+} from '../../../src/verdict/run-result.ts';
 import { judgeOriginalRun } from '../../../src/verdict/run-rulings.ts';
 import { checkProperty } from '../../property.ts';
 import { COURSE_NAMES, OURS, originals, PIPE, runWith, TERMINAL } from '../../unit/execution/scheduled.ts';

@@ -5,7 +5,7 @@ import { known } from '../../../src/base/assert.ts';
 import { compileModule } from '../../../src/harness/nodes/go/web-assembly.ts';
 import { commonModulesFolder } from '../../../src/submission/go/common-modules.ts';
 import { compileGo } from '../../../src/submission/go/compile.ts';
-import { findLabTree } from '../../../src/submission/go/lab-tree.ts';
+import { findLabTree } from '../../../src/submission/go/go-target.ts';
 import { preparationTool } from '../../../src/submission/go/preparation-tool.ts';
 import { findToolchain } from '../../../src/submission/go/toolchain.ts';
 import { labs } from '../../cli/in-process.ts';

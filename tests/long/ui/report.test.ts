@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { lossesOf } from '../../../src/class/grades/lost-points.ts';
+import { lossesOf } from '../../../src/class/grades/adjusted-points.ts';
 import { testAnchor } from '../../../src/class/pages/anchors.ts';
 import { classPages } from '../../../src/class/pages/class-pages.ts';
 import { writePages } from '../../../src/class/pages/write-pages.ts';

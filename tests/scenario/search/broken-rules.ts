@@ -3,7 +3,7 @@ import { known } from '../../../src/base/assert.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
 import { Explanation } from '../../../src/failures/explain/explanation.ts';
-import type { KeyEvent } from '../../../src/failures/obligations/key-event.ts';
+import type { KeyEvent } from '../../../src/failures/obligations/obligation.ts';
 import type { RuleName } from '../../../src/failures/obligations/rules.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
 import { findSubmission } from '../../../src/submission/find-submission.ts';

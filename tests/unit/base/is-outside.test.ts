@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isOutside } from '../../../src/base/is-outside.ts';
+import { isOutside } from '../../../src/base/paths.ts';
 
 test.for([
   ['class/alice', false],

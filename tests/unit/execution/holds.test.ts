@@ -4,7 +4,7 @@ import { decodeHold, drawnHolds } from '../../../src/execution/go-test/native/ho
 import { blameHold } from '../../../src/execution/holds/blame-hold.ts';
 import { blameNatively } from '../../../src/execution/holds/blame-natively.ts';
 import { withHoldRuns } from '../../../src/execution/holds/hold-runs.ts';
-import { isHeldOriginal } from '../../../src/verdict/planned-run.ts';
+import { isHeldOriginal } from '../../../src/verdict/run-result.ts';
 import { judgeRun } from '../../../src/verdict/run-rulings.ts';
 import { nameOf, OURS, originals, PIPE, playAll, runWith } from './scheduled.ts';
 

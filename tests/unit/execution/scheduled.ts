@@ -9,8 +9,7 @@ import { unbuiltRun } from '../../../src/execution/unbuilt-run.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
 import type { MachineName } from '../../../src/testkit/lab-test/original.ts';
 import type { RunFailure } from '../../../src/testkit/lab-test/test-run.ts';
-import type { PlannedRun } from '../../../src/verdict/planned-run.ts';
-import { EMPTY_RUN, type FinishedRun, type RunResult } from '../../../src/verdict/run-result.ts';
+import { EMPTY_RUN, type FinishedRun, type PlannedRun, type RunResult } from '../../../src/verdict/run-result.ts';
 
 export const course = findCourse('2026');
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { LabsError } from '../../../src/base/errors.ts';
 import { schedule } from '../../../src/execution/schedule/schedule.ts';
 import { makePlan } from '../../../src/plan/make-plan.ts';
-import { runContext } from '../../../src/plan/run-context.ts';
+import { runContext } from '../../../src/plan/plan.ts';
 import { tallyLine } from '../../../src/report/closing-lines.ts';
 import { makeDocument } from '../../../src/report/document.ts';
 import { summaryHeading } from '../../../src/report/last-screen.ts';

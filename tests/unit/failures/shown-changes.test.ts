@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { describeDifference, VariableHistory } from '../../../src/failures/own-code/variable-history.ts';
+import { describeDifference, VariableHistory } from '../../../src/failures/own-code/variable.ts';
 import { holdingsOf } from '../../../src/failures/trail/holdings.ts';
 import { RecordedRun } from '../../../src/testkit/lab-test/observed-run/recorded-run.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { NodeError } from '../../../src/harness/nodes/node-error.ts';
+import { NodeError } from '../../../src/harness/nodes/sim-node.ts';
 import { Budget, BudgetExceeded, DEFAULT_LIMITS, type Limits } from '../../../src/harness/simulation/budget.ts';
 import { simulate } from './small-world.ts';
 

@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { collectGarbage } from '../../../src/base/engine-options.ts';
-import { InstancePool } from '../../../src/harness/nodes/go/instance-pool.ts';
+import { InstancePool } from '../../../src/harness/nodes/go/go-instance.ts';
 import { MEMORY_SIZES, SPARE_BYTES } from '../../../src/harness/nodes/go/node-memory.ts';
 import { compileModule } from '../../../src/harness/nodes/go/web-assembly.ts';
 

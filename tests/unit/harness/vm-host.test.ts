@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { HarnessBug } from '../../../src/base/assert.ts';
-import { NodeError } from '../../../src/harness/nodes/node-error.ts';
+import { NodeError } from '../../../src/harness/nodes/sim-node.ts';
 import { loadBundle, VmHost } from '../../../src/harness/nodes/vm-host.ts';
 import { type Reply, type SmallWorld, simulate, withoutDrain } from './small-world.ts';
 

@@ -1,8 +1,7 @@
 import { newRpc, type Rpc } from '../../../src/harness/network/rpc.ts';
 import { SimNode } from '../../../src/harness/nodes/sim-node.ts';
 import type { Observer } from '../../../src/harness/observer.ts';
-import type { Clock } from '../../../src/testkit/lab-test/evidence.ts';
-import { PropertyViolated } from '../../../src/testkit/lab-test/failure.ts';
+import { type Clock, PropertyViolated } from '../../../src/testkit/lab-test/failure.ts';
 import { worded } from '../../../src/testkit/lab-test/worded.ts';
 import { ElectionSafety } from '../../../src/testkit/servers/invariants/election-safety.ts';
 

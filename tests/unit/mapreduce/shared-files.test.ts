@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import { NodeError } from '../../../src/harness/nodes/node-error.ts';
-import type { SimNode } from '../../../src/harness/nodes/sim-node.ts';
+import { NodeError, type SimNode } from '../../../src/harness/nodes/sim-node.ts';
 import { leastWriteMs } from '../../../src/harness/storage/file-delays.ts';
 import { SharedFiles } from '../../../src/harness/storage/shared-files.ts';
 import type { World } from '../../../src/harness/world.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { known } from '../../../src/base/assert.ts';
 import { parse } from '../../../src/failures/source/parse.ts';
-import { parsePrint } from '../../../src/prints/added-print.ts';
 import { decidingOperands, leavesOf } from '../../../src/prints/deciding-operands.ts';
+import { parsePrint } from '../../../src/prints/probe-plan.ts';
 
 test.each([
   ['raft.go:272 prev, f(a, b), "x, y"', 'raft.go', ['prev', 'f(a, b)', '"x, y"']],

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { asResult } from '../../../src/class/executors/executor.ts';
 import type { Unit } from '../../../src/class/record/units.ts';
-import { originalCourse } from '../../../src/labs/courses/original-course.ts';
+import { originalCourse } from '../../../src/labs/courses/course.ts';
 import { makeDocument } from '../../../src/report/document.ts';
-import type { ReportFacts } from '../../../src/report/facts.ts';
+import type { ReportFacts } from '../../../src/report/format.ts';
 import { REPORT_FORMATS } from '../../../src/report/registry.ts';
 import { reportSchema } from '../../../src/report/schema.ts';
 import { TEST_PASSES } from '../../../src/testkit/lab-test/test-run.ts';

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { headlineOf } from '../../../src/execution/go-test/headline-of.ts';
 import { makePlan } from '../../../src/plan/make-plan.ts';
-import { runContext } from '../../../src/plan/run-context.ts';
+import { runContext } from '../../../src/plan/plan.ts';
 import { causesOf } from '../../../src/report/causes.ts';
 import { makeDocument } from '../../../src/report/document.ts';
 import { markdown } from '../../../src/report/formats/markdown.ts';

@@ -1,5 +1,5 @@
 import type { FailureReport, PartReport, ReportDocument, TestReport } from '../../../src/report/document.ts';
-import type { ReportFacts } from '../../../src/report/facts.ts';
+import type { ReportFacts } from '../../../src/report/format.ts';
 
 /** Texts that a submission may try to place in a report. */
 export const HOSTILE = [

@@ -8,7 +8,7 @@ import { packagePath } from '../../../src/base/package-path.ts';
 import { shownText } from '../../../src/base/shown-text.ts';
 import { REPORTERS } from '../../../src/cli/report-options.ts';
 import type { ReportDocument } from '../../../src/report/document.ts';
-import type { ReportFacts } from '../../../src/report/facts.ts';
+import type { ReportFacts } from '../../../src/report/format.ts';
 import { wholePoints } from '../../../src/report/formats/classroom50.ts';
 import { findFormat, REPORT_FORMATS, renderReport } from '../../../src/report/registry.ts';
 import { parseSubmissionMetadata } from '../../../src/report/submission-metadata.ts';

@@ -4,7 +4,7 @@ import { packagePath } from '../../../src/base/package-path.ts';
 import { createProgress } from '../../../src/cli/run-tests/progress.ts';
 import { schedule } from '../../../src/execution/schedule/schedule.ts';
 import { makePlan } from '../../../src/plan/make-plan.ts';
-import { runContext } from '../../../src/plan/run-context.ts';
+import { runContext } from '../../../src/plan/plan.ts';
 import { kindOf } from '../../../src/report/outcome-text.ts';
 import { testName } from '../../../src/report/test-name.ts';
 import { OURS, originals, PIPE, playAll, runWith } from '../execution/scheduled.ts';

@@ -1,8 +1,15 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Admin } from '../../../src/labs/shardctrler/admin.ts';
-import { expectGroups, expectLeastMoves, expectRebalanced } from '../../../src/labs/shardctrler/config-checks.ts';
-import { leastMoves, movedShards, parseConfig, shardsPerGroup } from '../../../src/labs/shardctrler/config-rules.ts';
+import {
+  expectGroups,
+  expectLeastMoves,
+  expectRebalanced,
+  leastMoves,
+  movedShards,
+  parseConfig,
+  shardsPerGroup,
+} from '../../../src/labs/shardctrler/config-rules.ts';
 import { type Config, SHARDS } from '../../../src/sdk/shardctrler.ts';
 import { checkProperty } from '../../property.ts';
 import { verdict } from '../labs/raft-events.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { firstConfig, nextConfig } from '../../../src/labs/shardkv1/configs.ts';
+import { firstConfig, nextConfig } from '../../../src/labs/shardkv1/controller.ts';
 import { key2shard, SHARDS } from '../../../src/sdk/shardkv1.ts';
 
 test('groups have as many shards as others, or one more, and shards move only to balance them', () => {

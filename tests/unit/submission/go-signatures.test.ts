@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { known } from '../../../src/base/assert.ts';
-import { findLabTree } from '../../../src/submission/go/lab-tree.ts';
+import { findLabTree } from '../../../src/submission/go/go-target.ts';
 import { findSuspects } from '../../../src/submission/go/signatures/blame-signature.ts';
 import { readSignature } from '../../../src/submission/go/signatures/declarations.ts';
 import { differencesIn } from '../../../src/submission/go/signatures/differences.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { known } from '../../../src/base/assert.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { goStub } from '../../../src/submission/go/go-submission.ts';
-import { findLabTree } from '../../../src/submission/go/lab-tree.ts';
+import { findLabTree } from '../../../src/submission/go/go-target.ts';
 import { folderWith } from '../../cli/labs.ts';
 
 const STUB = `package raft

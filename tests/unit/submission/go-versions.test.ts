@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { NETWORK_PATCHES, TEST_PATCHES } from '../../../src/submission/go/go-test/test-patches.ts';
-import { howToGetGo, isLater, isTested, NEWEST_GO, releaseOf } from '../../../src/submission/go/go-versions.ts';
 import { GoLibrary } from '../../../src/submission/go/patches/go-library.ts';
 import { PATCHES } from '../../../src/submission/go/patches/patches.ts';
+import { howToGetGo, isLater, isTested, NEWEST_GO, releaseOf } from '../../../src/submission/go/toolchain.ts';
 import { folderWith } from '../../cli/labs.ts';
 
 it.each([

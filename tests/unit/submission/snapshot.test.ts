@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { realPath } from '../../../src/base/real-path.ts';
+import { realPath } from '../../../src/base/paths.ts';
 import { buildPaths } from '../../../src/submission/go/go-command.ts';
 import { watchModule } from '../../../src/submission/go/module-outline.ts';
 import { removeOlder } from '../../../src/submission/prune-cache.ts';

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { closeSync, existsSync, lstatSync, openSync, readdirSync, readSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { inflateSync } from 'node:zlib';
-import { realPath } from '../../../base/real-path.ts';
+import { realPath } from '../../../base/paths.ts';
 import { readReftable } from './read-reftable.ts';
 
 const LINKS_MAX = 5;

@@ -1,8 +1,7 @@
 import { cpSync, existsSync, statSync } from 'node:fs';
 import { isAbsolute } from 'node:path';
 import { LabsError, orError } from '../../../base/errors.ts';
-import { isOutside } from '../../../base/is-outside.ts';
-import { realPath } from '../../../base/real-path.ts';
+import { isOutside, realPath } from '../../../base/paths.ts';
 import { findAssignment } from '../../../config/assignments.ts';
 import { makePlan } from '../../../plan/make-plan.ts';
 import type { ScenarioOrigins, TestOptions } from '../../../plan/options.ts';

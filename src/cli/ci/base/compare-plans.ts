@@ -3,15 +3,14 @@ import { relative } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { listNames } from '../../../base/first-names.ts';
 import { groupBy } from '../../../base/group-by.ts';
-import { shownPath } from '../../../base/shown-path.ts';
+import { shownPath } from '../../../base/paths.ts';
 import type { PlannedTest } from '../../../plan/plan.ts';
 import { labTreeOf } from '../../../plan/workspace.ts';
 import { partOf } from '../../../testkit/lab-test/lab-test.ts';
 import { USUAL_TIMEOUT_MS } from '../../../testkit/lab-test/original.ts';
-import type { PlannedRun } from '../../../verdict/planned-run.ts';
-import { changedScenarioFiles, playsTheSame } from './base-scenarios.ts';
+import type { PlannedRun } from '../../../verdict/run-result.ts';
 import { changedTesterFiles, isTestFile } from './tester-files.ts';
-import type { Side } from './with-code.ts';
+import { changedScenarioFiles, playsTheSame, type Side } from './with-code.ts';
 
 /** Rules whose values have an order, the most lenient first. */
 const LENIENT_FIRST: Readonly<Record<string, readonly unknown[]>> = {

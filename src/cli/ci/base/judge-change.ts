@@ -2,8 +2,8 @@ import { existsSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { LabsError } from '../../../base/errors.ts';
 import { uniqueBy } from '../../../base/group-by.ts';
+import { shownPath } from '../../../base/paths.ts';
 import { shellWord } from '../../../base/shell-word.ts';
-import { shownPath } from '../../../base/shown-path.ts';
 import { unbuiltRun } from '../../../execution/unbuilt-run.ts';
 import { isInCi } from '../../../plan/allows-cache.ts';
 import { type Plan, withOnlyTests } from '../../../plan/plan.ts';
@@ -27,7 +27,6 @@ import {
   withNeededStandIns,
 } from '../run-plan.ts';
 import { basePlan, type Request } from './base-plan.ts';
-import { changedScenarioFiles, ownScenarioIds, skippedInBase } from './base-scenarios.ts';
 import { type Comparison, compareFailures, hasFailed } from './compare-failures.ts';
 import { PlanComparison } from './compare-plans.ts';
 import { gapsInCode, refuseGaps } from './gaps.ts';
@@ -36,7 +35,7 @@ import { playQuietly } from './play-quietly.ts';
 import { type Base, findCommit } from './read-base.ts';
 import { contentOf } from './tester-files.ts';
 import { checkoutTree } from './tree.ts';
-import { type Side, withCode } from './with-code.ts';
+import { changedScenarioFiles, ownScenarioIds, type Side, skippedInBase, withCode } from './with-code.ts';
 
 const NO_RULES =
   'The base has no rules for this command in this folder, so only the change’s own rules were applied. If the folder has moved, review its config.';

@@ -1,8 +1,7 @@
 import { accessSync, constants, cpSync, existsSync, lstatSync, readlinkSync, rmSync, symlinkSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { isOutside } from '../../../base/is-outside.ts';
-import { realPath } from '../../../base/real-path.ts';
+import { isOutside, realPath } from '../../../base/paths.ts';
 import { folderTree } from '../../../submission/folder-tree.ts';
 import { orNothing } from '../../../submission/or-nothing.ts';
 import { foldersAbove } from '../../../submission/typescript/folders-above.ts';

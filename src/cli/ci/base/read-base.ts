@@ -1,6 +1,6 @@
 import { mkdirSync } from 'node:fs';
 import { LabsError } from '../../../base/errors.ts';
-import { realPath } from '../../../base/real-path.ts';
+import { realPath } from '../../../base/paths.ts';
 import { shellWord } from '../../../base/shell-word.ts';
 import { orNothing } from '../../../submission/or-nothing.ts';
 import { git } from '../../git.ts';

@@ -1,6 +1,5 @@
 import { join, parse, relative } from 'node:path';
-import { isOutside } from '../../../base/is-outside.ts';
-import { realPath } from '../../../base/real-path.ts';
+import { isOutside, realPath } from '../../../base/paths.ts';
 import { temporaryFolder } from '../../../base/temporary-folder.ts';
 
 /** One version of the repository's files. */

@@ -12,10 +12,8 @@ import {
 } from 'node:fs';
 import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { LabsError, orError } from '../../../base/errors.ts';
-import { isOutside } from '../../../base/is-outside.ts';
-import { realPath } from '../../../base/real-path.ts';
+import { isOutside, realPath, shownPath } from '../../../base/paths.ts';
 import { shellWord } from '../../../base/shell-word.ts';
-import { shownPath } from '../../../base/shown-path.ts';
 import { temporaryFolder } from '../../../base/temporary-folder.ts';
 import { orNothing } from '../../../submission/or-nothing.ts';
 import { git } from '../../git.ts';

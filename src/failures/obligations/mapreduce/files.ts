@@ -7,8 +7,7 @@ import { attemptAt, showReply, type TaskAttempt, taskAttemptsOf } from '../../re
 import { executionAt } from '../../slice/frames.ts';
 import { SlicedRun } from '../../slice/sliced-run.ts';
 import type { Trail } from '../../trail/trail.ts';
-import type { KeyEvent } from '../key-event.ts';
-import { cause, consequence, firstOf, mistake, type Obligation, seen, stepsOf } from '../obligation.ts';
+import { cause, consequence, firstOf, type KeyEvent, mistake, type Obligation, seen, stepsOf } from '../obligation.ts';
 import { operationsOnKey } from './keys.ts';
 
 /** No other file has the name of an output file. */

@@ -6,8 +6,7 @@ import { shorten } from '../../record/describe-step.ts';
 import { type FileOperation, textOf, writesUpTo } from '../../record/file-operations.ts';
 import { attemptAt, showTask, type TaskAttempt, taskAttemptsOf } from '../../record/task-attempts.ts';
 import type { Trail } from '../../trail/trail.ts';
-import type { KeyEvent } from '../key-event.ts';
-import { asMistake, cause, firstOf, mistake, type Obligation } from '../obligation.ts';
+import { asMistake, cause, firstOf, type KeyEvent, mistake, type Obligation } from '../obligation.ts';
 
 /** A file as a task has left it. */
 interface Product {

@@ -2,13 +2,12 @@ import { exitWhenFinished } from '../../../contract/mapreduce.ts';
 import { OUTCOME } from '../../../harness/nodes/variables/line-log.ts';
 import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedMessage } from '../../../testkit/lab-test/observed-run/run-record.ts';
-import { describeDifference } from '../../own-code/variable-history.ts';
+import { describeDifference } from '../../own-code/variable.ts';
 import { field } from '../../record/describe-step.ts';
 import { showReply, showTask, type TaskAttempt, taskAttemptsOf } from '../../record/task-attempts.ts';
 import type { Focus } from '../../slice/focus.ts';
 import type { Trail } from '../../trail/trail.ts';
-import type { KeyEvent } from '../key-event.ts';
-import { asMistake, cause, firstOf, mistake, type Obligation, stepsOf } from '../obligation.ts';
+import { asMistake, cause, firstOf, type KeyEvent, mistake, type Obligation, stepsOf } from '../obligation.ts';
 import { coordinatorOf, exitsOf, lastDone } from './job-steps.ts';
 
 const END = Number.POSITIVE_INFINITY;

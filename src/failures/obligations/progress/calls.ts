@@ -4,8 +4,7 @@ import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-re
 import { field } from '../../record/describe-step.ts';
 import { callWaits, isOfServer, pendingCalls } from '../../waits/call-waits.ts';
 import { electionWaits, needlessElections } from '../../waits/election-waits.ts';
-import { liveGroups } from '../../waits/group.ts';
-import { PATIENCE_MS, type Wait } from '../../waits/wait.ts';
+import { liveGroups, PATIENCE_MS, type Wait } from '../../waits/wait.ts';
 import { asCause, asConsequence, firstOf, mistake, type Obligation, stepsOf } from '../obligation.ts';
 
 /** A call of a server’s own API returns. In a deadlock, it only waits for the culprit. */

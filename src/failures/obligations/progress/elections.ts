@@ -3,9 +3,18 @@ import { showTimes } from '../../../base/show-number.ts';
 import { isSeenLeader, type RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import { nameOf, shorten } from '../../record/describe-step.ts';
 import { answeredCalls, candidaciesIn, type RaftCall, raftCalls } from '../../record/raft-calls.ts';
-import { liveGroups } from '../../waits/group.ts';
-import type { KeyEvent } from '../key-event.ts';
-import { asCause, cause, endOf, firstOf, mistake, msBetween, type Obligation, seen } from '../obligation.ts';
+import { liveGroups } from '../../waits/wait.ts';
+import {
+  asCause,
+  cause,
+  endOf,
+  firstOf,
+  type KeyEvent,
+  mistake,
+  msBetween,
+  type Obligation,
+  seen,
+} from '../obligation.ts';
 import { raftVariables } from '../raft/raft-variables.ts';
 import { modelOf, tell } from '../raft/suspicions.ts';
 

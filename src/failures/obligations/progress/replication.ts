@@ -14,13 +14,13 @@ import {
 } from '../../record/raft-calls.ts';
 import { stateAt } from '../../record/saved-state.ts';
 import type { Focus } from '../../slice/focus.ts';
-import type { KeyEvent } from '../key-event.ts';
 import {
   asConsequence,
   cause,
   consequence,
   endOf,
   firstOf,
+  type KeyEvent,
   mistake,
   msBetween,
   type Obligation,

@@ -1,6 +1,6 @@
 import { sizeOf } from '../../../testkit/lab-test/observed-run/saved-text.ts';
 import { raftCalls, raftGroups, understands } from '../../record/raft-calls.ts';
-import { liveGroups, notSending } from '../../waits/group.ts';
+import { liveGroups, notSending } from '../../waits/wait.ts';
 import { firstOf, mistake, msBetween, type Obligation, stepsOf } from '../obligation.ts';
 import { raftVariables, snapshotTakenIn, valueAt } from '../raft/raft-variables.ts';
 import { changeOf } from '../raft/suspicions.ts';

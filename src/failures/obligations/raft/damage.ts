@@ -1,7 +1,6 @@
 import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
-import type { KeyEvent } from '../key-event.ts';
-import { stepsOf } from '../obligation.ts';
+import { type KeyEvent, stepsOf } from '../obligation.ts';
 
 /** A server that applies so many entries after a step reads its log as it has written it. */
 const APPLIES_MIN = 10;

@@ -4,8 +4,7 @@ import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-re
 import { marksIn } from '../../../testkit/servers/rules/marks.ts';
 import { asValue, overlaps, type Path, type Variable, variableAt } from '../../own-code/variable.ts';
 import { entriesField, groupOf, type RaftCall, raftCalls } from '../../record/raft-calls.ts';
-import type { KeyEvent } from '../key-event.ts';
-import { consequence, mistake, seen, stepsOf } from '../obligation.ts';
+import { consequence, type KeyEvent, mistake, seen, stepsOf } from '../obligation.ts';
 import { type Damage, damageBy, goesOn } from './damage.ts';
 import { numberAt, raftVariables, withVariables } from './raft-variables.ts';
 

@@ -3,8 +3,7 @@ import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorde
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { raftCalls } from '../../record/raft-calls.ts';
 import type { Focus } from '../../slice/focus.ts';
-import type { KeyEvent } from '../key-event.ts';
-import type { ToldFailure } from '../obligation.ts';
+import type { KeyEvent, ToldFailure } from '../obligation.ts';
 import { raftVariables } from './raft-variables.ts';
 import { changeOf } from './suspicions.ts';
 

@@ -5,8 +5,7 @@ import { type Path, type Variable, variableAt } from '../../own-code/variable.ts
 import { type AnsweredCall, answeredCalls, raftCalls } from '../../record/raft-calls.ts';
 import { SlicedRun } from '../../slice/sliced-run.ts';
 import { handlerOf, isSameField } from '../../slice/sources.ts';
-import type { KeyEvent } from '../key-event.ts';
-import { mistake } from '../obligation.ts';
+import { type KeyEvent, mistake } from '../obligation.ts';
 import { type Damage, damageBy } from './damage.ts';
 import { hasSnapshots, numberAt, raftVariables, withVariables } from './raft-variables.ts';
 import { modelOf } from './suspicions.ts';

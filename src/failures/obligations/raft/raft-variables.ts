@@ -8,9 +8,9 @@ import {
   overlaps,
   type Path,
   type Variable,
+  VariableHistory,
   variableAt,
 } from '../../own-code/variable.ts';
-import { VariableHistory } from '../../own-code/variable-history.ts';
 import { hasAllChanges, hasVariables } from '../../record/completeness.ts';
 import { answeredCalls, groupOf, numberIn, type RaftCall, raftCalls, raftGroups } from '../../record/raft-calls.ts';
 import { SlicedRun } from '../../slice/sliced-run.ts';

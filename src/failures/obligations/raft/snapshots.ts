@@ -7,8 +7,7 @@ import { fieldsOf, type Variable, variableAt } from '../../own-code/variable.ts'
 import { hasDisks } from '../../record/completeness.ts';
 import { type RaftCall, raftCalls } from '../../record/raft-calls.ts';
 import { stateAt } from '../../record/saved-state.ts';
-import type { KeyEvent } from '../key-event.ts';
-import { asConsequence, consequence, mistake, seen, stepsOf } from '../obligation.ts';
+import { asConsequence, consequence, type KeyEvent, mistake, seen, stepsOf } from '../obligation.ts';
 import { type Damage, damageBy } from './damage.ts';
 import { numberAt, raftVariables, snapshotTakenIn, valueAt, withVariables } from './raft-variables.ts';
 

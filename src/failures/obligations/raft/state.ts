@@ -5,8 +5,16 @@ import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-re
 import { asValue, variableAt } from '../../own-code/variable.ts';
 import { groupOf, raftCalls, raftGroups } from '../../record/raft-calls.ts';
 import { isSameField } from '../../slice/sources.ts';
-import type { KeyEvent } from '../key-event.ts';
-import { asConsequence, type Facts, firstOf, mistake, type Obligation, seen, type ToldFailure } from '../obligation.ts';
+import {
+  asConsequence,
+  type Facts,
+  firstOf,
+  type KeyEvent,
+  mistake,
+  type Obligation,
+  seen,
+  type ToldFailure,
+} from '../obligation.ts';
 import type { RuleName } from '../rules.ts';
 import { sliceOf } from './causal-past.ts';
 import { type Damage, damageBy, goesOn } from './damage.ts';

@@ -7,10 +7,18 @@ import {
 } from '../../../contract/raft.ts';
 import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
-import type { Suspicion } from '../../../testkit/servers/rules/suspicion.ts';
+import type { Suspicion } from '../../../testkit/servers/rules/group-model.ts';
 import { raftCalls } from '../../record/raft-calls.ts';
-import type { KeyEvent } from '../key-event.ts';
-import { asCause, cause, consequence, firstOf, mistake, type Obligation, type ToldFailure } from '../obligation.ts';
+import {
+  asCause,
+  cause,
+  consequence,
+  firstOf,
+  type KeyEvent,
+  mistake,
+  type Obligation,
+  type ToldFailure,
+} from '../obligation.ts';
 import { sliceOf } from './causal-past.ts';
 import { raftVariables } from './raft-variables.ts';
 import { changeOf, modelOf, tell } from './suspicions.ts';

@@ -1,15 +1,13 @@
 import { oncePerRun, type RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { checkStep } from '../../../testkit/servers/rules/check-step.ts';
-import { GroupModel } from '../../../testkit/servers/rules/group-model.ts';
-import type { Suspicion } from '../../../testkit/servers/rules/suspicion.ts';
+import { GroupModel, type Suspicion } from '../../../testkit/servers/rules/group-model.ts';
 import { overlaps, type Path } from '../../own-code/variable.ts';
 import { answeredCalls, groupOf, raftCalls, understands } from '../../record/raft-calls.ts';
 import { raftStepsOf } from '../../record/raft-steps.ts';
 import { stateAt } from '../../record/saved-state.ts';
 import type { Focus } from '../../slice/focus.ts';
-import type { KeyEvent } from '../key-event.ts';
-import { cause, consequence, firstOf, mistake, seen, stepsOf } from '../obligation.ts';
+import { cause, consequence, firstOf, type KeyEvent, mistake, seen, stepsOf } from '../obligation.ts';
 import { lastName, raftVariables, slotOf, valueAt } from './raft-variables.ts';
 
 const OF_DELIVERY = ['snapshot-in-turn', 'snapshot-at-start'];

@@ -7,7 +7,7 @@ import {
   leaderNeedsMajority,
   stateMachineSafety,
 } from '../../../contract/raft.ts';
-import type { Evidence } from '../../../testkit/lab-test/evidence.ts';
+import type { Evidence } from '../../../testkit/lab-test/failure.ts';
 import { isSeenLeader, type RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import { showTip } from '../../../testkit/servers/rules/group-model.ts';
 import { showCommand } from '../../record/describe-step.ts';

@@ -3,15 +3,13 @@ import { immutableHistory, membership, replicaAgreement } from '../../../contrac
 import type { Json, RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import type { ParsedCode } from '../../own-code/parsed-code.ts';
-import { type Variable, variableAt } from '../../own-code/variable.ts';
-import { describeDifference } from '../../own-code/variable-history.ts';
+import { describeDifference, type Variable, variableAt } from '../../own-code/variable.ts';
 import { field, showCommand } from '../../record/describe-step.ts';
 import { type Attempts, attemptsOf } from '../../record/requests.ts';
 import type { Focus } from '../../slice/focus.ts';
 import { type Holding, holdingsOf } from '../../trail/holdings.ts';
 import { READ, type Trail } from '../../trail/trail.ts';
-import type { KeyEvent } from '../key-event.ts';
-import { cause, firstOf, mistake, type Obligation, seen, stepsOf } from '../obligation.ts';
+import { cause, firstOf, type KeyEvent, mistake, type Obligation, seen, stepsOf } from '../obligation.ts';
 
 /** So many configurations up to the wrong one are followed. */
 const CONFIGS_MAX = 40;

@@ -1,8 +1,7 @@
 import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { hasDisks } from '../../record/completeness.ts';
-import type { KeyEvent } from '../key-event.ts';
-import { cause, consequence, mistake, stepsOf } from '../obligation.ts';
+import { cause, consequence, type KeyEvent, mistake, stepsOf } from '../obligation.ts';
 
 /** The run does not show whether the saving or the restoring has lost something, so both are told. */
 export function wrongRestore(run: RecordedRun, restore: RecordedStep, result: string): KeyEvent[] {

@@ -1,7 +1,7 @@
 import { type BundleError, readBundleError } from '../bundle-error.ts';
 import { isGo } from '../host-for.ts';
 import type { Bundle } from '../vm-host.ts';
-import type { ChildPool } from './child-pool.ts';
+import type { ChildPool } from './child.ts';
 import { BrokenChannel } from './frames.ts';
 import { type Death, describeDeath } from './nodes-died.ts';
 import { REQUEST } from './request.ts';

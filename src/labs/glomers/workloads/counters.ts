@@ -1,7 +1,7 @@
 import { eventualCounter } from '../../../checker/files/workloads/eventual-counter.ts';
 import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
+import { type Exchange, expectAnswers, seen, shownClash, succeeded } from '../client.ts';
 import { rightSum } from '../contract.ts';
-import { type Exchange, expectAnswers, seen, shownClash, succeeded } from '../exchange.ts';
 import { RECOVERY_MS, type Scene, type Workload } from '../workload.ts';
 import { findAnomaly } from './find-anomaly.ts';
 

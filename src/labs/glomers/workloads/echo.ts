@@ -1,7 +1,7 @@
 import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import { formatValue } from '../../../testkit/lab-test/observations/maelstrom-words.ts';
+import { expectAnswers, seen, shownClash, succeeded } from '../client.ts';
 import { sameEcho } from '../contract.ts';
-import { expectAnswers, seen, shownClash, succeeded } from '../exchange.ts';
 import type { Workload } from '../workload.ts';
 
 export const echo: Workload = {

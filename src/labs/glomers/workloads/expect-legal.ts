@@ -1,7 +1,7 @@
 import type { Verdict } from '../../../checker/verdict.ts';
 import type { Rule } from '../../../contract/contract.ts';
 import { Inconclusive, PropertyViolated } from '../../../testkit/lab-test/failure.ts';
-import { type Exchange, seen, shownClash } from '../exchange.ts';
+import { type Exchange, seen, shownClash } from '../client.ts';
 
 /** People do not read more requests than this. */
 const WITNESS_MAX = 8;

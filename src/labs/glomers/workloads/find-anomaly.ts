@@ -1,5 +1,5 @@
 import type { JepsenWorkload } from '../../../checker/files/workloads/workload.ts';
-import type { Exchange } from '../exchange.ts';
+import type { Exchange } from '../client.ts';
 
 export interface Observed {
   history: readonly Exchange[];

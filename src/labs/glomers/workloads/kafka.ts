@@ -1,6 +1,5 @@
-import { type Client, malformedReply } from '../client.ts';
+import { type Client, type Exchange, malformedReply, succeeded } from '../client.ts';
 import { oneLog } from '../contract.ts';
-import { type Exchange, succeeded } from '../exchange.ts';
 import { RECOVERY_STEPS_MS, type Workload } from '../workload.ts';
 import { KeyPool } from './key-pool.ts';
 import { Logs, type Offsets, polledIn } from './logs.ts';

@@ -1,8 +1,8 @@
 import { casRegisterModel } from 'porcupine-ts';
 import { checkLinearizable } from '../../../checker/check-linearizable.ts';
 import { LEAST_TIMEOUT_MS } from '../../../testkit/lab-test/observed-run/recorded-exchanges.ts';
+import { type Exchange, mentionsKey } from '../client.ts';
 import { linearizableKeys } from '../contract.ts';
-import { type Exchange, mentionsKey } from '../exchange.ts';
 import type { Workload } from '../workload.ts';
 import { expectLegal, timesOf } from './expect-legal.ts';
 

@@ -2,8 +2,8 @@ import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import { formatValue } from '../../../testkit/lab-test/observations/maelstrom-words.ts';
 import type { LogFlaw } from '../../../testkit/lab-test/observations/wrong-replies.ts';
 import { identityOf } from '../../../testkit/lab-test/observed-run/maelstrom-message.ts';
+import { type Exchange, seen, shownClash, succeeded } from '../client.ts';
 import { oneLog } from '../contract.ts';
-import { type Exchange, seen, shownClash, succeeded } from '../exchange.ts';
 
 export type Offsets = Record<string, number>;
 

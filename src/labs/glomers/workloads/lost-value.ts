@@ -1,11 +1,10 @@
 import { known } from '../../../base/assert.ts';
-import { evidence } from '../../../testkit/lab-test/evidence.ts';
-import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
+import { evidence, PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import { formatBody } from '../../../testkit/lab-test/observations/maelstrom-words.ts';
 import { mentions, type SpreadValue, showValue } from '../../../testkit/lab-test/observations/spreading.ts';
 import { type Body, parseMessage } from '../../../testkit/lab-test/observed-run/maelstrom-message.ts';
+import { type Exchange, inOrder, seen, shown } from '../client.ts';
 import { reachesAll } from '../contract.ts';
-import { type Exchange, inOrder, seen, shown } from '../exchange.ts';
 import type { Router, Sent } from '../router.ts';
 
 /** A value that some nodes lack in the end. */

@@ -9,9 +9,8 @@ import {
   formatTime,
   formatValue,
 } from '../../../testkit/lab-test/observations/maelstrom-words.ts';
-import type { Client } from '../client.ts';
+import { type Client, type Exchange, expectAnswers, inOrder, seen, shown, shownClash, succeeded } from '../client.ts';
 import { nothingInvented, reachesAll } from '../contract.ts';
-import { type Exchange, expectAnswers, inOrder, seen, shown, shownClash, succeeded } from '../exchange.ts';
 import { expectNoFlood, expectTargets, type Measured, meets, TARGETS } from '../targets.ts';
 import { neighboursIn } from '../topologies.ts';
 import { RECOVERY_MS, RECOVERY_STEPS_MS, type Scene, type Workload, type WorkloadRun } from '../workload.ts';

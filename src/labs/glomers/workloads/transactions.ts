@@ -1,9 +1,8 @@
 import type { Access, Operation, Value } from '../../../checker/history.ts';
 import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import { isNothing } from '../../../testkit/lab-test/observed-run/maelstrom-message.ts';
-import type { Client } from '../client.ts';
+import { type Client, type Exchange, expectAnswers, seen, shownClash, succeeded } from '../client.ts';
 import { isolated } from '../contract.ts';
-import { type Exchange, expectAnswers, seen, shownClash, succeeded } from '../exchange.ts';
 import { RECOVERY_STEPS_MS, type Scene, type Workload } from '../workload.ts';
 import { expectLegal, timesOf } from './expect-legal.ts';
 import { KeyPool } from './key-pool.ts';

@@ -2,8 +2,8 @@ import { idGenerator } from '../../../checker/files/workloads/unique-ids.ts';
 import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import { formatValue } from '../../../testkit/lab-test/observations/maelstrom-words.ts';
 import { identityOf, LONG_NUMBER } from '../../../testkit/lab-test/observed-run/maelstrom-message.ts';
+import { type Exchange, seen, shownClash } from '../client.ts';
 import { distinctIds } from '../contract.ts';
-import { type Exchange, seen, shownClash } from '../exchange.ts';
 import type { Workload } from '../workload.ts';
 import { findAnomaly } from './find-anomaly.ts';
 

@@ -1,8 +1,12 @@
 import { atEveryPoint } from '../../../testkit/fault-points/at-every-point.ts';
 import { lostReply, lostRequest, MESSAGE_FAULTS, outage } from '../../../testkit/fault-points/message-faults.ts';
-import type { PointFault, PointRun } from '../../../testkit/fault-points/point-run.ts';
 import { situation } from '../../../testkit/fault-points/situation.ts';
-import { type SmallWorkload, watchRpcs } from '../../../testkit/fault-points/small-workload.ts';
+import {
+  type PointFault,
+  type PointRun,
+  type SmallWorkload,
+  watchRpcs,
+} from '../../../testkit/fault-points/small-workload.ts';
 import { background } from '../../../testkit/lab-test/background.ts';
 import type { ShortRuns } from '../../../testkit/lab-test/lab-test.ts';
 import { runsOfSearch } from '../../../testkit/search/define-search.ts';

@@ -1,6 +1,6 @@
 import { exactPlacement, immutableHistory } from '../../../contract/shardctrler.ts';
 import { SHARDS } from '../../../sdk/shardctrler.ts';
-import { expectNewConfig, expectSame } from '../config-checks.ts';
+import { expectNewConfig, expectSame } from '../config-rules.ts';
 import type { Tester } from './tester.ts';
 
 /** Five groups that join when there are ten already, so that no shard needs to move. */

@@ -3,8 +3,7 @@ import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Config } from '../../../sdk/shardctrler.ts';
 import { goingOn } from '../../../testkit/lab-test/checks.ts';
 import type { CtrlerCluster } from '../cluster.ts';
-import { expectBalanced, expectGroups, expectSame } from '../config-checks.ts';
-import type { Groups } from '../config-rules.ts';
+import { expectBalanced, expectGroups, expectSame, type Groups } from '../config-rules.ts';
 import type { CtrlerClerk } from '../ctrler-clerk.ts';
 
 /** A section of one of the course's tests. It begins where the section before it has ended. */

@@ -13,8 +13,7 @@ import {
 } from '../../../testkit/verbs.ts';
 import { joinAndLeave, KEY, raceOnOneKey, workOnAllShards } from '../clients.ts';
 import { KEYS, type KnownValues, type Shardkv1Cluster } from '../cluster.ts';
-import { FIRST_GID, firstConfig, nextConfig } from '../configs.ts';
-import { type Controller, wrongConfig } from '../controller.ts';
+import { type Controller, FIRST_GID, firstConfig, nextConfig, wrongConfig } from '../controller.ts';
 import { SHARDKV1, SHARDKV1_COURSE, type Shardkv1Scenario } from '../lab.ts';
 import { GETS_MIN, GETS_MS, PROGRESS_GETS_MS, SLACK_BYTES } from '../limits.ts';
 import { isMember, ShardTester } from '../shard-tester.ts';

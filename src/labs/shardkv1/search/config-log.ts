@@ -2,14 +2,12 @@ import { known } from '../../../base/assert.ts';
 import { configChanges, oneConfigPerNumber } from '../../../contract/shardkv1.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { ShardConfig } from '../../../sdk/shardkv1.ts';
-import { evidence } from '../../../testkit/lab-test/evidence.ts';
-import type { FailureDetails } from '../../../testkit/lab-test/failure.ts';
+import { evidence, type FailureDetails } from '../../../testkit/lab-test/failure.ts';
 import { outlineOf } from '../../../testkit/lab-test/observations/config-values.ts';
 import type { Observation } from '../../../testkit/lab-test/observations/observation.ts';
 import type { ServerGroup } from '../../../testkit/servers/server-group.ts';
 import type { Shardkv1Cluster } from '../cluster.ts';
-import { FIRST_GID, firstConfig } from '../configs.ts';
-import { type Controller, wrongConfig } from '../controller.ts';
+import { type Controller, FIRST_GID, firstConfig, wrongConfig } from '../controller.ts';
 
 /**
  * The configurations that controllers were asked for, and those that queries have returned. Like the course's tester, it

@@ -1,9 +1,14 @@
 import { unaffectedShards } from '../../../contract/sharding.ts';
 import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
-import type { PointFault, PointRun } from '../../../testkit/fault-points/point-run.ts';
-import { type DrawnEvent, type SmallWorkload, watchRpcs } from '../../../testkit/fault-points/small-workload.ts';
-import { StoreClients } from '../../../testkit/fault-points/store-clients.ts';
+import {
+  type DrawnEvent,
+  type PointFault,
+  type PointRun,
+  type SmallWorkload,
+  watchRpcs,
+} from '../../../testkit/fault-points/small-workload.ts';
+import { StoreClients } from '../../../testkit/fault-points/store.ts';
 import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import { awaitAnswer } from '../../../testkit/servers/await-answer.ts';
 import type { Shardkv1Cluster } from '../cluster.ts';

@@ -1,7 +1,6 @@
 import { useEffect, useRef } from 'preact/hooks';
-import type { Ran } from '../../../failures/own-code/code-of-run.ts';
+import type { Ran, Statement } from '../../../failures/own-code/code-of-run.ts';
 import { decisionFor } from '../../../failures/own-code/decision.ts';
-import type { Statement } from '../../../failures/own-code/own-code.ts';
 import { showPath } from '../../../harness/nodes/variables/value.ts';
 import { certaintyWords } from '../../../testkit/lab-test/certainty.ts';
 import { type CodeProps, Quoted } from './source-line.tsx';

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { summarise } from '../../../failures/explain/summarise.ts';
-import type { KeyEvent } from '../../../failures/obligations/key-event.ts';
+import type { KeyEvent } from '../../../failures/obligations/obligation.ts';
 import { field, nameOf } from '../../../failures/record/describe-step.ts';
 import { type LogEntry, stateAt } from '../../../failures/record/saved-state.ts';
 import { NO_PLACE } from '../../../report/place-text.ts';

@@ -1,5 +1,5 @@
 import type { FaultRow, FoldRow, Row, StepRow } from '../../../failures/explain/explained-events.ts';
-import type { KeyEvent } from '../../../failures/obligations/key-event.ts';
+import type { KeyEvent } from '../../../failures/obligations/obligation.ts';
 import { describeStep } from '../../../failures/record/describe-step.ts';
 import { Arrows } from './arrows.tsx';
 import { FaultMarks, faultWords } from './fault-marks.tsx';

@@ -1,8 +1,7 @@
 import { useState } from 'preact/hooks';
 import { groupBy } from '../../../base/group-by.ts';
-import type { Ran } from '../../../failures/own-code/code-of-run.ts';
-import type { OwnFunction, Statement } from '../../../failures/own-code/own-code.ts';
-import { type Difference, describeDifference } from '../../../failures/own-code/variable-history.ts';
+import type { OwnFunction, Ran, Statement } from '../../../failures/own-code/code-of-run.ts';
+import { type Difference, describeDifference } from '../../../failures/own-code/variable.ts';
 import { OUTCOME } from '../../../harness/nodes/variables/line-log.ts';
 import { showPath } from '../../../harness/nodes/variables/value.ts';
 import { AddPrint } from './add-print.tsx';

@@ -1,6 +1,6 @@
 import { groupBy } from '../../../base/group-by.ts';
 import type { CodeOfRun } from '../../../failures/own-code/code-of-run.ts';
-import { describeDifference } from '../../../failures/own-code/variable-history.ts';
+import { describeDifference } from '../../../failures/own-code/variable.ts';
 import { OUTCOME } from '../../../harness/nodes/variables/line-log.ts';
 import { showPath } from '../../../harness/nodes/variables/value.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';

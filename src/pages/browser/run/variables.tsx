@@ -1,6 +1,5 @@
 import { useMemo, useState } from 'preact/hooks';
-import { asValue, fieldsOf, partsOf, type Variable, variableAt } from '../../../failures/own-code/variable.ts';
-import { briefly } from '../../../failures/own-code/variable-history.ts';
+import { asValue, briefly, fieldsOf, partsOf, type Variable, variableAt } from '../../../failures/own-code/variable.ts';
 import { showPath, showValue } from '../../../harness/nodes/variables/value.ts';
 import { counted, shortName } from './format.ts';
 import type { PageState } from './page-state.ts';

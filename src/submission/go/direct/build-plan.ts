@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { known } from '../../../base/assert.ts';
-import { isOutside } from '../../../base/is-outside.ts';
+import { isOutside } from '../../../base/paths.ts';
 import { digestOf } from '../../cache.ts';
 import type { ListedPackage } from '../go-test/go-list.ts';
 

@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { type ErrorPlace, LabsError } from '../../../base/errors.ts';
-import { shownPath } from '../../../base/shown-path.ts';
+import { shownPath } from '../../../base/paths.ts';
 import { exhaustedMachine } from '../build-error.ts';
 import { callGo } from '../call-go.ts';
 import { needsVet, type OriginalsTarget } from '../go-target.ts';

@@ -2,10 +2,9 @@ import { LabsError } from '../../../base/errors.ts';
 import type { Config } from '../../../config/schema.ts';
 import { findSandbox } from '../../../sandbox/find-sandbox.ts';
 import type { MachineName } from '../../../testkit/lab-test/original.ts';
-import { minorVersion } from '../go-versions.ts';
 import { hasCCompiler } from '../native/native-build.ts';
 import { probeHost } from '../native/probe-host.ts';
-import { findToolchain } from '../toolchain.ts';
+import { findToolchain, minorVersion } from '../toolchain.ts';
 
 export type { MachineName };
 

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { isOutside } from '../../../base/is-outside.ts';
+import { isOutside } from '../../../base/paths.ts';
 import { GO_MAIN } from '../../glomers/find-programs.ts';
 import { goFiles } from '../source-files.ts';
 import type { MachineName } from './machines.ts';

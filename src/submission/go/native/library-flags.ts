@@ -1,6 +1,5 @@
-import { isTested } from '../go-versions.ts';
 import { libraryOverlay } from '../overlay.ts';
-import type { Toolchain } from '../toolchain.ts';
+import { isTested, type Toolchain } from '../toolchain.ts';
 import { nativeFlags } from './native-build.ts';
 import { nativeLibrary } from './native-library.ts';
 

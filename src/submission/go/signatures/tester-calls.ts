@@ -2,8 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { known } from '../../../base/assert.ts';
 import { entryCalled } from '../../lab-entries.ts';
-import type { LabTree } from '../go-target.ts';
-import { folderOf, hasTesterOf2026, labFolders } from '../lab-tree.ts';
+import { folderOf, hasTesterOf2026, type LabTree, labFolders } from '../go-target.ts';
 import { readSignature, type Signature } from './declarations.ts';
 
 const ENDS = 'servers []*labrpc.ClientEnd';

@@ -6,9 +6,7 @@ import { asJson, namedCall } from '../../lab-test/observations/calls.ts';
 import type { Observation } from '../../lab-test/observations/observation.ts';
 import { within } from '../../lab-test/within.ts';
 import type { Service } from '../read-without-minorities.ts';
-import { type Put, wrongAnswer } from './expect-answer.ts';
-import { type AnswerCounts, noAnswers } from './put-next.ts';
-import type { VersionedClerk } from './versioned-clerk.ts';
+import { type AnswerCounts, noAnswers, type Put, type VersionedClerk, wrongAnswer } from './versioned-clerk.ts';
 
 export interface Race {
   clients: number;

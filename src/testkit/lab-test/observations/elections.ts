@@ -1,8 +1,7 @@
 // What Raft's servers say about their terms and roles.
 
 import type { RecordedRun } from '../observed-run/recorded-run.ts';
-import { kind, type NodeName, seconds, usualCauses } from './kind.ts';
-import { idsOf, ROUNDING_MS, stepsOf } from './queries.ts';
+import { idsOf, kind, type NodeName, ROUNDING_MS, seconds, stepsOf, usualCauses } from './queries.ts';
 import { answersOf, electionOf, isCutOff, mayMention, rolesOf } from './raft-queries.ts';
 
 /** What a server has last said of itself. One that is down, or whose getState returns a promise, has no term. */

@@ -3,8 +3,7 @@
 import type { RecordedRun } from '../observed-run/recorded-run.ts';
 import { isResult } from './calls.ts';
 import { isShown } from './elections.ts';
-import { kind, type NodeName, seconds, usualCauses } from './kind.ts';
-import { callsOf, endedCalls, isSameText, stepsOf } from './queries.ts';
+import { callsOf, endedCalls, isSameText, kind, type NodeName, seconds, stepsOf, usualCauses } from './queries.ts';
 import {
   answersOf,
   deliveredIn,

@@ -1,3 +1,5 @@
+import type { SimNode } from '../../../harness/nodes/sim-node.ts';
+import type { World } from '../../../harness/world.ts';
 import { RecordedRun } from '../observed-run/recorded-run.ts';
 import type { RecordedMessage, RunRecord } from '../observed-run/run-record.ts';
 import { ANOMALIES } from './anomalies.ts';
@@ -8,10 +10,9 @@ import { ELECTIONS } from './elections.ts';
 import { GLOMERS } from './glomers.ts';
 import { JOBS } from './jobs.ts';
 import { KEY_VALUE } from './key-value.ts';
-import type { Kind, Words } from './kind.ts';
 import { LIMITS } from './limits.ts';
 import { LOGS } from './logs.ts';
-import { ROUNDING_MS } from './queries.ts';
+import { cut, type Kind, ROUNDING_MS, type Words } from './queries.ts';
 import { REPLICATION } from './replication.ts';
 import { SHARDS } from './shards.ts';
 import { VOTES } from './votes.ts';
@@ -88,4 +89,12 @@ function messageUntil(message: RecordedMessage, event: number): RecordedMessage 
     if ((past[moment] ?? 0) > event) delete past[moment];
   if (past.replied === undefined) delete past.value;
   return past;
+}
+
+/** The oldest call that still waits at one of these nodes; undefined if all have returned. */
+export function waitingCall(world: World, nodes: readonly SimNode[], withinMs: number): Observation | undefined {
+  const call = world.pendingCalls.find(({ node }) => nodes.includes(node));
+  if (call === undefined) return undefined;
+  const { node, method, args, sinceMs } = call;
+  return { kind: 'call-waits', node: node.spec.name, method, args: cut(args), sinceMs, nowMs: world.nowMs, withinMs };
 }

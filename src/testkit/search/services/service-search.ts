@@ -6,7 +6,7 @@ import { expectPrompt, isPrompt } from '../../key-value/pace.ts';
 import type { Reader } from '../../key-value/read-without-minorities.ts';
 import type { ServiceGroup, ServiceGroupOptions } from '../../key-value/service-group.ts';
 import { expectSizes, expectSmallSnapshots, isTrimmed } from '../../key-value/sizes.ts';
-import { evidence } from '../../lab-test/evidence.ts';
+import { evidence } from '../../lab-test/failure.ts';
 import type { LabEntry } from '../../lab-test/lab-entry.ts';
 import type { LabTest } from '../../lab-test/lab-test.ts';
 import { cut } from '../../lab-test/observations/queries.ts';
@@ -22,8 +22,7 @@ import { Nemesis } from '../nemesis.ts';
 import type { Trigger } from '../triggers.ts';
 import { ClientPool } from './client-pool.ts';
 import { expectKeptUp, playRounds, type ReplicatedLoad, SERVICE_PREMISES } from './rounds.ts';
-import { Texts } from './texts.ts';
-import type { StoreWorkload } from './workloads.ts';
+import { type StoreWorkload, Texts } from './workloads.ts';
 
 type Group<Clerk extends Reader> = ServiceGroup<Clerk, { op: string; key: string }, unknown>;
 

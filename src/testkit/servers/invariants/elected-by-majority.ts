@@ -3,8 +3,7 @@ import { leaderNeedsMajority } from '../../../contract/raft.ts';
 import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
-import { type Clock, evidence, type Sighting } from '../../lab-test/evidence.ts';
-import { PropertyViolated } from '../../lab-test/failure.ts';
+import { type Clock, evidence, PropertyViolated, type Sighting } from '../../lab-test/failure.ts';
 import { asVoteRequest, isVoteRequest, saysWhetherGranted } from './figure-2.ts';
 import type { LearnedRequests } from './learned/learned-requests.ts';
 

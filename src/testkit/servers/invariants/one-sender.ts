@@ -1,8 +1,7 @@
 import { onlyLeadersSend } from '../../../contract/raft.ts';
 import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { Observer } from '../../../harness/observer.ts';
-import { type Clock, evidence, type Sighting } from '../../lab-test/evidence.ts';
-import { PropertyViolated } from '../../lab-test/failure.ts';
+import { type Clock, evidence, PropertyViolated, type Sighting } from '../../lab-test/failure.ts';
 import type { MessageReader } from './message-reader.ts';
 
 /**

@@ -3,8 +3,7 @@ import { termMonotonic } from '../../../contract/raft.ts';
 import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
-import { type Clock, evidence } from '../../lab-test/evidence.ts';
-import { PropertyViolated } from '../../lab-test/failure.ts';
+import { type Clock, evidence, PropertyViolated } from '../../lab-test/failure.ts';
 import { MessageReader } from './message-reader.ts';
 
 interface Terms {

@@ -2,7 +2,7 @@ import { join, relative } from 'node:path';
 import { Chalk } from 'chalk';
 import { rootCauseOf } from '../../../../src/failures/explain/root-cause-of.ts';
 import { SourceFiles } from '../../../../src/failures/own-code/source-files.ts';
-import { runContext } from '../../../../src/plan/run-context.ts';
+import { runContext } from '../../../../src/plan/plan.ts';
 import { causesOf } from '../../../../src/report/causes.ts';
 import { makeDocument } from '../../../../src/report/document.ts';
 import { lastScreen } from '../../../../src/report/last-screen.ts';

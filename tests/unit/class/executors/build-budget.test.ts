@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { LabsError } from '../../../../src/base/errors.ts';
-import { realPath } from '../../../../src/base/real-path.ts';
+import { realPath } from '../../../../src/base/paths.ts';
 import { BuildBudget } from '../../../../src/class/executors/build-budget.ts';
 import { LabCode } from '../../../../src/class/executors/lab-code.ts';
 import { UnitWorker } from '../../../../src/class/executors/unit-worker.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { feedbackOf, moodleFeedback } from '../../../../src/class/gradebooks/feedback.ts';
-import { lossesOf } from '../../../../src/class/grades/lost-points.ts';
+import { lossesOf } from '../../../../src/class/grades/adjusted-points.ts';
 import { openReviews } from '../../../../src/class/grades/open-reviews.ts';
 import { heatMap } from '../../../../src/class/pages/class-page.ts';
 import { classPages } from '../../../../src/class/pages/class-pages.ts';

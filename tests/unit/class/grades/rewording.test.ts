@@ -8,7 +8,7 @@ import { electionSafety } from '../../../../src/contract/raft.ts';
 import { blameHarness } from '../../../../src/execution/machine-errors.ts';
 import { unbuiltRun } from '../../../../src/execution/unbuilt-run.ts';
 import { runProgram } from '../../../../src/sandbox/run-program.ts';
-import { unsupportedGo } from '../../../../src/submission/go/go-versions.ts';
+import { unsupportedGo } from '../../../../src/submission/go/toolchain.ts';
 import { unfinishedBuild } from '../../../../src/submission/unfinished-build.ts';
 import { explainDeath } from '../../../../src/testkit/lab-test/explain-death.ts';
 import { unbuiltStatus } from '../../../unbuilt-status.ts';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { fillCanvasExport } from '../../../../src/class/gradebooks/canvas-csv.ts';
 import { moodleCsv } from '../../../../src/class/gradebooks/moodle-csv.ts';
 import { matchClones } from '../../../../src/class/intake/clone-names.ts';
-import { withoutPlatformFiles } from '../../../../src/class/intake/without-litter.ts';
+import { withoutPlatformFiles } from '../../../../src/class/intake/student-files.ts';
 import { readRoster } from '../../../../src/class/people/roster.ts';
 import { Table } from '../../../../src/class/tables/table.ts';
 import { folderWith } from '../../../cli/labs.ts';

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { readExtensions } from '../../../../src/class/people/extensions.ts';
 import { readRoster } from '../../../../src/class/people/roster.ts';
 import type { StatedTime } from '../../../../src/class/record/journal-record.ts';
-import { spanOf } from '../../../../src/class/tables/stated-time.ts';
+import { spanOf } from '../../../../src/class/tables/read-time.ts';
 import { folderWith } from '../../../cli/labs.ts';
 
 const IN_UTC = { deadline: '2026-10-02T03:59:00Z' };

@@ -1,6 +1,5 @@
 import { type JsCaller, type JsTable, type JsValue, table } from '../js-values.ts';
-import { FileError } from './file-error.ts';
-import type { Inode } from './inodes.ts';
+import { FileError, type Inode } from './inodes.ts';
 import { OPEN_FLAGS, type ProcessFiles } from './process-files.ts';
 
 /** A system call. Its arguments are those of Node's function of that name, which Go's package `syscall` expects. */

@@ -1,5 +1,4 @@
-import { attempt, FileError } from './file-error.ts';
-import { type Capacity, type Folder, type Inode, Inodes, type NewInode } from './inodes.ts';
+import { attempt, type Capacity, FileError, type Folder, type Inode, Inodes, type NewInode } from './inodes.ts';
 
 /** The content of a real file, or the names in a real folder; undefined: there is none that the machine may see. */
 export type ReadReal = (path: string) => Uint8Array | string[] | undefined;

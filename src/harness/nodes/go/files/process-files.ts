@@ -1,6 +1,5 @@
-import { FileError } from './file-error.ts';
 import { type Caller, existing, type FileSystem, MAY, newFolder, ROOT } from './file-system.ts';
-import type { Folder, Inode } from './inodes.ts';
+import { FileError, type Folder, type Inode } from './inodes.ts';
 
 /** The flags of `open`, with the numbers of Go's package `syscall`. */
 export const OPEN_FLAGS = {

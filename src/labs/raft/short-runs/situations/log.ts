@@ -3,7 +3,7 @@ import type { Rpc } from '../../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../../harness/nodes/sim-node.ts';
 import { deliverAgain, type SentRequest } from '../../../../testkit/search/stale-requests.ts';
 import { nextMessage } from '../../../../testkit/servers/next-message.ts';
-import { repair } from '../../../../testkit/servers/repair.ts';
+import { repair } from '../../../../testkit/servers/server-group.ts';
 import type { RaftCluster } from '../../cluster.ts';
 import { STALLED_RATE } from '../../election/steps.ts';
 import type { Features } from '../../features.ts';

@@ -1,9 +1,9 @@
 import { catchUp, electionRestriction, termMonotonic } from '../../../../contract/raft.ts';
 import type { SimNode } from '../../../../harness/nodes/sim-node.ts';
 import { background } from '../../../../testkit/lab-test/background.ts';
-import { type Evidence, evidence } from '../../../../testkit/lab-test/evidence.ts';
+import { type Evidence, evidence } from '../../../../testkit/lab-test/failure.ts';
 import { loseAnswersTo } from '../../../../testkit/servers/lose-answers.ts';
-import { repair } from '../../../../testkit/servers/repair.ts';
+import { repair } from '../../../../testkit/servers/server-group.ts';
 import type { RaftCluster } from '../../cluster.ts';
 import { expectCaughtUp, PATIENTLY } from '../../final-phase.ts';
 import { SNAPSHOT_INTERVAL } from '../../snapshot-service.ts';

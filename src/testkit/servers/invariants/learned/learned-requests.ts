@@ -2,7 +2,7 @@ import { remembered } from '../../../../base/remembered.ts';
 import type { Rpc } from '../../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../../harness/observer.ts';
-import type { Clock, Sighting } from '../../../lab-test/evidence.ts';
+import type { Clock, Sighting } from '../../../lab-test/failure.ts';
 import { type Contents, replyContents, requestContents } from './contents.ts';
 import { haveSameForm, type Reply, YesPattern } from './yes-pattern.ts';
 
