@@ -1,15 +1,14 @@
 import { oneMillisecond } from '../../compare/topology.ts';
-import { askedAbout } from '../question.ts';
+import { askedAfter } from '../question.ts';
 import { Group, HEARTBEATS_MS } from './group.ts';
 import { changedRaft, raftWith } from './raft-with.ts';
 
-export const DEBUGGING_QUESTIONS = askedAbout(raftWith({ hasTimers: true }), oneMillisecond, {
+export const DEBUGGING_QUESTIONS = askedAfter(Group.on, raftWith({ hasTimers: true }), oneMillisecond, {
   'strictly-longer': {
     question:
       'A student’s servers vote only for a candidate whose log is longer than their own: > in the place of >=. Which symptom does the first test show?',
     whatIf: true,
-    async play(stage) {
-      const group = new Group(stage);
+    async play(_stage, group) {
       return (await group.leaderWithin(2_000)) === undefined
         ? 'terms go up and up, and nobody gets a vote'
         : 'none: a leader is elected';
@@ -26,7 +25,7 @@ export const DEBUGGING_QUESTIONS = askedAbout(raftWith({ hasTimers: true }), one
     question:
       'A student’s servers keep votedFor when they see a higher term. The first election works. What happens when that leader crashes?',
     whatIf: true,
-    async play(stage) {
+    async playWithOwnSetUp(stage) {
       const group = await Group.ledByS1(stage);
       group.crash('S1');
       return (await group.leaderWithin(2_000)) === undefined
@@ -46,8 +45,7 @@ export const DEBUGGING_QUESTIONS = askedAbout(raftWith({ hasTimers: true }), one
       'A student’s code treats votedFor = 0 as “no vote”, and S1 has id 0. S1 and S3 both ask S2 for its vote in term 1. What does the test see?',
     whatIf: true,
     system: raftWith({}),
-    async play(stage) {
-      const group = new Group(stage);
+    async play(_stage, group) {
       group.partition(['S1'], ['S3']);
       await group.timeOut('S1');
       await group.timeOut('S3');
@@ -67,8 +65,7 @@ export const DEBUGGING_QUESTIONS = askedAbout(raftWith({ hasTimers: true }), one
       'A student’s candidate counts replies, and asks again when one is slow. Of five servers, S1 reaches only the slow S2. Can S1 become the leader?',
     whatIf: true,
     system: raftWith({ servers: 5 }),
-    async play(stage) {
-      const group = new Group(stage);
+    async play(stage, group) {
       group.partition(['S1', 'S2'], ['S3', 'S4', 'S5']);
       group.delay('S2', 'S1', 150);
       await group.timeOut('S1');

@@ -1,14 +1,13 @@
 import { twoPhaseCommit, twoPhaseCommitWith } from '../../compare/systems/two-phase-commit.ts';
 import { datacenter } from '../../compare/topology.ts';
 import { ManualTransaction } from '../manual-transaction.ts';
-import { askedAbout, inFile } from '../question.ts';
+import { askedAfter, inFile } from '../question.ts';
 import { audit, BANK, inWords, openAccounts, SETTLED_MS, TRANSFER, untilPrepared } from './cast.ts';
 
-export const CONCURRENCY_CONTROL_QUESTIONS = askedAbout(twoPhaseCommit, datacenter, {
+export const CONCURRENCY_CONTROL_QUESTIONS = askedAfter(openAccounts, twoPhaseCommit, datacenter, {
   'between-gets': {
     question: `${BANK} T1 tries to run entirely between T2’s get(x) and get(y). What does T2 print?`,
-    async play(stage) {
-      const { one, two } = await openAccounts(stage);
+    async play(stage, { one, two }) {
       const t2 = new ManualTransaction(stage, two);
       const x = await t2.read('x');
       const t1 = stage.request(one, ...TRANSFER);
@@ -26,8 +25,7 @@ export const CONCURRENCY_CONTROL_QUESTIONS = askedAbout(twoPhaseCommit, datacent
 
   'half-told': {
     question: `${BANK} A has committed, but the COMMIT to B is still on its way. T2 reads x and y. What does it print?`,
-    async play(stage) {
-      const { b, tc, one, two } = await openAccounts(stage);
+    async play(stage, { b, tc, one, two }) {
       const t1 = stage.request(one, ...TRANSFER);
       await untilPrepared(stage, b);
       stage.drop({ from: tc, to: b });
@@ -47,8 +45,7 @@ export const CONCURRENCY_CONTROL_QUESTIONS = askedAbout(twoPhaseCommit, datacent
   'voluntary-abort': {
     question:
       'x is 10. T1 has added 1 to x, and then finds that the account to take it from does not exist. It aborts. What is x?',
-    async play(stage) {
-      const { one, two } = await openAccounts(stage);
+    async play(stage, { one, two }) {
       const t1 = new ManualTransaction(stage, one);
       await t1.write('x', '11');
       if ((await t1.read('no such account')) === null) await t1.abort();
@@ -62,8 +59,7 @@ export const CONCURRENCY_CONTROL_QUESTIONS = askedAbout(twoPhaseCommit, datacent
 
   deadlock: {
     question: 'T1 has used x and wants y. T2 has used y and wants x. How does it end?',
-    async play(stage) {
-      const { one, two } = await openAccounts(stage);
+    async play(stage, { one, two }) {
       const [t1, t2] = [new ManualTransaction(stage, one), new ManualTransaction(stage, two)];
       await Promise.all([t1.read('x'), t2.read('y')]);
       const gets = Promise.all([t1.read('y'), t2.read('x')]);
@@ -86,8 +82,7 @@ export const CONCURRENCY_CONTROL_QUESTIONS = askedAbout(twoPhaseCommit, datacent
   forbidden: {
     question:
       'T1 gets x. T2 gets x and puts 2. Then T1 puts 1. The outcome, x = 1, is that of T2 before T1, so it would be right. Does two-phase locking let it happen?',
-    async play(stage) {
-      const { one, two } = await openAccounts(stage);
+    async play(stage, { one, two }) {
       const [t1, t2] = [new ManualTransaction(stage, one), new ManualTransaction(stage, two)];
       await t1.read('x');
       const second = (async () => {
@@ -116,8 +111,7 @@ export const CONCURRENCY_CONTROL_QUESTIONS = askedAbout(twoPhaseCommit, datacent
   'simple-locking': {
     question:
       'T1 works on y for a long time, and then needs x. T2 only needs x. Simple locking would lock both records before T1 uses any. Does T2 have to wait with two-phase locking, too?',
-    async play(stage) {
-      const { b, tc, one, two } = await openAccounts(stage);
+    async play(stage, { b, tc, one, two }) {
       stage.delay(tc, b, 200);
       const t1 = stage.request(one, { op: 'read', key: 'y' }, { op: 'read', key: 'x' });
       await stage.sleep(50);
