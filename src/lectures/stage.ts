@@ -51,8 +51,9 @@ export class Stage extends Cluster {
     }
   }
 
-  /** Ends the set-up. The picture of the run begins here. */
-  begin(): void {
+  /** Ends the set-up. The picture of the run begins here, and also shows the nodes that are named here. */
+  begin(nodes: Parameters<Stage['name']>[0] = {}): void {
+    this.name(nodes);
     this.notes.length = 0;
     this.beginning = { event: this.world.event, atMs: this.world.nowMs, faults: this.faults.schedule.length };
   }

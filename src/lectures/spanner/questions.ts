@@ -217,13 +217,12 @@ export const SPANNER_QUESTIONS = askedAbout(spanner, threeRegions, {
       const writer = stage.clientAt(deployment.siteOf(leader));
       await stage.write(writer, 'x', 'old');
       await stage.sleep(1_000);
-      stage.name({
+      stage.begin({
         writer,
         majority: replicasOf(stage, 'x'),
         'local replica': replica,
         reader: stage.clientAt(deployment.siteOf(replica)),
       });
-      stage.begin();
       stage.isolate(replica, stage.system.servers);
       await stage.write(writer, 'x', 'new');
       const { x } = await stage.read(stage.clientAt(deployment.siteOf(replica)), 'x');

@@ -15,8 +15,7 @@ export async function openAccounts(stage: Stage): Promise<Cast> {
   const [a, b] = stage.system.servers as [SimNode, SimNode];
   const coordinator = (number: number) =>
     stage.system.servers.filter(({ spec }) => spec.name.startsWith(`coordinator ${number}`));
-  stage.name({ T1: one, TC: coordinator(0), A: a, B: b, 'T2’s TC': coordinator(1), T2: two });
-  stage.begin();
+  stage.begin({ T1: one, TC: coordinator(0), A: a, B: b, 'T2’s TC': coordinator(1), T2: two });
   return { a, b, tc: await leaderOf(stage, coordinator(0)), one, two };
 }
 

@@ -184,8 +184,7 @@ export const VM_FT_QUESTIONS = askedAfter(machinesOf, vmFt, rack, {
       'A client writes x. The primary crashes, the backup goes live, and the first machine comes back as the new backup. Then the second machine crashes. Can the client still read x?',
     async play(stage, { primary: first, backup: second, one }) {
       await stage.write(one, 'x', '1');
-      stage.name({ first, second });
-      stage.begin();
+      stage.begin({ first, second });
       stage.crash(first);
       await stage.sleep(LIVE_MS);
       stage.restart(first);
