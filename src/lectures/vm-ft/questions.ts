@@ -70,9 +70,7 @@ export const VM_FT_QUESTIONS = askedAfter(machinesOf, vmFt, rack, {
       stage.name({ Alyssa: one });
       stage.crash(primary);
       await stage.sleep(MIDNIGHT_MS + LIVE_MS);
-      return (await stage.call<Submission>(one, 'HandIn', 'Alyssa'))?.isLate
-        ? 'yes: the homework is late'
-        : 'no: for the guest, midnight never comes';
+      return (await stage.call<Submission>(one, 'HandIn', 'Alyssa'))?.isLate === true;
     },
     answer: 'yes: the homework is late',
     rule: 'a backup that goes live takes over the devices, with the interrupts that the guest still waits for (lecture 4)',
@@ -91,7 +89,7 @@ export const VM_FT_QUESTIONS = askedAfter(machinesOf, vmFt, rack, {
       stage.crash(primary);
       await stage.sleep(LIVE_MS);
       const seen = await stage.call<Submission>(two, 'Show', 'Ben');
-      return told?.receipt === seen?.receipt ? 'yes: it has the same number' : 'no: it has another number';
+      return told?.receipt === seen?.receipt;
     },
     answer: 'yes: it has the same number',
     rule: 'the log has the results of instructions that are not functions of the state (lecture 4)',
@@ -146,8 +144,7 @@ export const VM_FT_QUESTIONS = askedAfter(machinesOf, vmFt, rack, {
     question: 'The primary waits for the backup before every output. What if the backup crashes?',
     async play(stage, { backup, one }) {
       stage.crash(backup);
-      const isServed = await endsWithin(stage, 5_000, stage.write(one, 'x', '1'));
-      return isServed ? 'the primary goes on alone' : 'the service hangs';
+      return endsWithin(stage, 5_000, stage.write(one, 'x', '1'));
     },
     answer: 'the primary goes on alone',
     rule: 'if either machine cannot talk to the other one any more, it provides the service alone (lecture 4, logging channel)',
@@ -169,9 +166,7 @@ export const VM_FT_QUESTIONS = askedAfter(machinesOf, vmFt, rack, {
       const served = await Promise.all(
         [one, two].map((client) => endsWithin(stage, 3_000, stage.write(client, 'x', client.spec.name))),
       );
-      return served.filter(Boolean).length === 1
-        ? 'only one of the clients is served'
-        : 'both are served, by two different servers';
+      return served.filter(Boolean).length === 1;
     },
     answer: 'only one of the clients is served',
     plantedBug: 'E02',
@@ -215,7 +210,7 @@ export const VM_FT_QUESTIONS = askedAfter(machinesOf, vmFt, rack, {
       const writing = stage.write(one, 'x', '1');
       const isEarly = await endsWithin(stage, 40, writing);
       await writing;
-      return isEarly ? 'no: the client is answered before the acknowledgement' : 'yes: the reply waits';
+      return !isEarly;
     },
     answer: 'yes: the reply waits',
     plantedBug: 'E01',
