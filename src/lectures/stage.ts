@@ -87,6 +87,11 @@ export class Stage extends Cluster {
     this.changeLinks({ latencyMs: [latencyMs, latencyMs] }, from, to);
   }
 
+  /** Tells whether something ends within a time. */
+  endsWithin(ms: number, work: Promise<unknown>): Promise<boolean> {
+    return Promise.race([work.then(() => true), this.sleep(ms).then(() => false)]);
+  }
+
   /** Calls a function of a node's own API. @returns its result, or undefined when the node has stopped. */
   async call<T>(node: SimNode, method: string, ...args: unknown[]): Promise<T | undefined> {
     const result = await this.world.call(node, method, args);

@@ -63,8 +63,7 @@ export const CONCURRENCY_CONTROL_QUESTIONS = askedAfter(openAccounts, twoPhaseCo
       const [t1, t2] = [new ManualTransaction(stage, one), new ManualTransaction(stage, two)];
       await Promise.all([t1.read('x'), t2.read('y')]);
       const gets = Promise.all([t1.read('y'), t2.read('x')]);
-      const values = await Promise.race([gets, stage.sleep(SETTLED_MS)]);
-      if (!values) return 'both wait forever';
+      if (!(await stage.endsWithin(SETTLED_MS, gets))) return 'both wait forever';
       const committed = [await t1.commit(), await t2.commit()].filter(Boolean).length;
       return `${committed} commits, and ${2 - committed} is aborted`;
     },
@@ -115,8 +114,7 @@ export const CONCURRENCY_CONTROL_QUESTIONS = askedAfter(openAccounts, twoPhaseCo
       stage.delay(tc, b, 200);
       const t1 = stage.request(one, { op: 'read', key: 'y' }, { op: 'read', key: 'x' });
       await stage.sleep(50);
-      const t2 = stage.read(two, 'x').then(() => 'no: T2 uses x before T1 gets there');
-      return Promise.race([t2, t1.then(() => 'yes: T2 waits until T1 has ended')]);
+      return Promise.race([stage.read(two, 'x').then(() => true), t1.then(() => false)]);
     },
     answer: 'no: T2 uses x before T1 gets there',
     rule: 'a transaction acquires locks as needed, at the first use (lecture 11, The Question)',

@@ -20,11 +20,6 @@ function machinesOf(stage: Stage): Record<'primary' | 'backup' | 'one' | 'two', 
 /** Time in which the other machine notices a failure and goes live, ms. */
 const LIVE_MS = 1_000;
 
-/** Tells whether something ends within a time. */
-async function endsWithin(stage: Stage, ms: number, work: Promise<unknown>): Promise<boolean> {
-  return await Promise.race([work.then(() => true), stage.sleep(ms).then(() => false)]);
-}
-
 /** The lecture's example: a guest that enforces a deadline, and gives out receipts. */
 const submissionServer = guestOnVmFt('homework', { midnightMs: MIDNIGHT_MS });
 
@@ -110,7 +105,7 @@ export const VM_FT_QUESTIONS = askedAfter(machinesOf, vmFt, rack, {
       stage.begin();
       stage.drop({ from: primary, to: backup });
       const request = { id: 'last', steps: [{ op: 'write', key: 'x', value: '11' }] };
-      const isTold = await endsWithin(stage, 100, stage.call(one, 'request', request));
+      const isTold = await stage.endsWithin(100, stage.call(one, 'request', request));
       stage.crash(primary, one);
       await stage.sleep(LIVE_MS);
       return `the client ${isTold ? 'was told “done”' : 'was told nothing'}, and x = ${(await stage.read(two, 'x')).x}`;
@@ -144,7 +139,7 @@ export const VM_FT_QUESTIONS = askedAfter(machinesOf, vmFt, rack, {
     question: 'The primary waits for the backup before every output. What if the backup crashes?',
     async play(stage, { backup, one }) {
       stage.crash(backup);
-      return endsWithin(stage, 5_000, stage.write(one, 'x', '1'));
+      return stage.endsWithin(5_000, stage.write(one, 'x', '1'));
     },
     answer: 'the primary goes on alone',
     rule: 'if either machine cannot talk to the other one any more, it provides the service alone (lecture 4, logging channel)',
@@ -164,7 +159,7 @@ export const VM_FT_QUESTIONS = askedAfter(machinesOf, vmFt, rack, {
       stage.isolate(primary, [backup, two]);
       stage.isolate(backup, [one]);
       const served = await Promise.all(
-        [one, two].map((client) => endsWithin(stage, 3_000, stage.write(client, 'x', client.spec.name))),
+        [one, two].map((client) => stage.endsWithin(3_000, stage.write(client, 'x', client.spec.name))),
       );
       return served.filter(Boolean).length === 1;
     },
@@ -186,7 +181,7 @@ export const VM_FT_QUESTIONS = askedAfter(machinesOf, vmFt, rack, {
       await stage.sleep(LIVE_MS);
       stage.crash(second);
       const reading = stage.read(one, 'x');
-      if (!(await endsWithin(stage, 5_000, reading))) return 'no: no machine goes live';
+      if (!(await stage.endsWithin(5_000, reading))) return 'no: no machine goes live';
       return (await reading).x === '1' ? 'yes: the first machine goes live, and has x' : 'no: x is lost';
     },
     answer: 'yes: the first machine goes live, and has x',
@@ -208,7 +203,7 @@ export const VM_FT_QUESTIONS = askedAfter(machinesOf, vmFt, rack, {
       stage.begin();
       stage.delay(backup, primary, 50);
       const writing = stage.write(one, 'x', '1');
-      const isEarly = await endsWithin(stage, 40, writing);
+      const isEarly = await stage.endsWithin(40, writing);
       await writing;
       return !isEarly;
     },
