@@ -149,6 +149,8 @@ function textsPlugin(series: readonly ChartSeries[]): Plugin {
   };
 }
 
+/** A canvas cannot resolve `light-dark()`, so an element that is never shown does it. */
 function colour(property: string): string {
-  return getComputedStyle(document.documentElement).getPropertyValue(property).trim();
+  document.head.style.color = `var(${property})`;
+  return getComputedStyle(document.head).color;
 }
