@@ -1,5 +1,3 @@
-import { labsVersion } from './labs-version.ts';
-
 /** The exit codes on which scripts and CI rely. `docs/troubleshooting.md` lists them. */
 export const EXIT = { passed: 0, failed: 1, usage: 2, harness: 3, inconclusive: 4 } as const;
 
@@ -66,17 +64,4 @@ export function orError<Result>(work: () => Result): Result | LabsError {
     if (error instanceof LabsError) return error;
     throw error;
   }
-}
-
-/** @throws LabsError if the contents of a file have a later version than `latest`. Such a file is not damaged. */
-export function refuseNewer(path: string, contents: unknown, latest: number): void {
-  const version = (contents as { version?: unknown } | null)?.version;
-  if (typeof version !== 'number' || version <= latest) return;
-  throw new LabsError(
-    'newer-format',
-    `${path} is in version ${version} of its file format, but labs ${labsVersion()} reads only up to version ${latest}`,
-    {
-      hint: 'a later version of labs wrote it: update labs',
-    },
-  );
 }

@@ -1,8 +1,9 @@
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
-import { LabsError, refuseNewer } from '../../base/errors.ts';
+import { LabsError } from '../../base/errors.ts';
 import { groupsOf } from '../../base/group-by.ts';
 import { readJsonText } from '../../base/read-input.ts';
+import { refuseNewer } from '../../base/refuse-newer.ts';
 import { migratedGrades } from '../record/migration.ts';
 import { type ClassDocument, classSchema } from './class-document.ts';
 

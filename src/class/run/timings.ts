@@ -1,7 +1,8 @@
 import * as z from 'zod';
-import { LabsError, refuseNewer } from '../../base/errors.ts';
+import { LabsError } from '../../base/errors.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { readJsonText } from '../../base/read-input.ts';
+import { refuseNewer } from '../../base/refuse-newer.ts';
 import type { ClassResults } from '../record/class-results.ts';
 import type { UnitRecord } from '../record/journal-record.ts';
 import type { Unit } from '../record/units.ts';

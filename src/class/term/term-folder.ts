@@ -1,8 +1,9 @@
 import { existsSync, mkdirSync, readdirSync, renameSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { LabsError, refuseNewer } from '../../base/errors.ts';
+import { LabsError } from '../../base/errors.ts';
 import { makeFolder } from '../../base/make-folder.ts';
 import { readJsonText } from '../../base/read-input.ts';
+import { refuseNewer } from '../../base/refuse-newer.ts';
 import { RunFolder } from '../run/run-folder.ts';
 import { type TermDocument, termSchema } from './term-document.ts';
 
