@@ -23,9 +23,10 @@ export interface Lab<LabScenario> {
   prepare(world: World, scenario: LabScenario): PreparedTest;
 }
 
-/** A test without its name, which is what the tests of a family have in common. */
+/** A test without its name. */
 export type TestDefinition<LabScenario> = Omit<TestFacts, 'name'> & Scenario & LabScenario;
 
+/** A test without its name and its title, which is what the tests of a family have in common. */
 export type Untitled<LabScenario> = Omit<TestFacts, 'name' | 'title'> & Scenario & LabScenario;
 
 type Named<LabScenario> = Pick<TestFacts, 'name'> & TestDefinition<NoInfer<LabScenario>>;
@@ -83,7 +84,7 @@ export class TestList<LabScenario> {
 
   /** @param name within the part: `backup`. */
   add(name: string, title: string, own: Untitled<LabScenario>): void;
-  /** Adds a test that brings its title along, as those of a family do. */
+  /** Adds a test that brings its title along. */
   add(name: string, own: TestDefinition<LabScenario>): void;
   add(name: string, ...rest: [string, Untitled<LabScenario>] | [TestDefinition<LabScenario>]): void {
     const own = rest.length === 1 ? rest[0] : { ...rest[1], title: rest[0] };

@@ -30,7 +30,7 @@ function build(root: string): Bundle {
   ]);
   const src = changedReference({ kvraft: null, ...Object.fromEntries(files) });
   const urlOf = (name: string) => pathToFileURL(packagePath('dist', 'submission', 'go', `${name}.js`));
-  const script = `import { findLabTree } from '${urlOf('lab-tree')}';
+  const script = `import { findLabTree } from '${urlOf('go-target')}';
     import { loadGo } from '${urlOf('load-go')}';
     const built = await loadGo(findLabTree(process.cwd()), 'kvraft', undefined, undefined, { isInstrumented: true });
     process.stdout.write(built.codePath);`;
