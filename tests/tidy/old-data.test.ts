@@ -12,12 +12,12 @@ test('the fixture of a release never changes', () => {
   });
   expect(rows.sort()).toMatchInlineSnapshot(`
     [
+      "2ed78fb8: 1c3f9ad933a284fb549b403bc62acb5b",
       "382a837b: f5233d4d20d8f66c04be473cfaeb81e9",
       "40df7da: 25a05ce7d6feeef2a26d9472721960da",
       "4d8786f9: aa2bd24c26a6dbfe5f97a079bfb6c79b",
       "691d7c12: 712c3ead4d1f4233fc6e88a6402b728d",
       "7b4447eb: 7c2a1d0c83955afcc919f48f3cd62ea5",
-      "82612e24: 4ee7868b33b7a21f65d50c88d41b63b5",
       "8ab10a49: 935b175883a078ae6a62f74a307609fc",
       "9250cc62: bbe8d47ee30faeecc5afe4f2b6d1407c",
       "96e7d113: 66f89e5cb731ef87950e1d0589535be5",

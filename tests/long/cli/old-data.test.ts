@@ -70,7 +70,7 @@ describe.each([
   ['0.10.0', '9ea96489'],
   ['0.11.0', '382a837b'],
   ['0.11.0', '96e7d113'],
-  ['0.12.0', '82612e24'],
+  ['0.12.0', '2ed78fb8'],
 ])('%s at %s', (release, commit) => {
   test('its term has the same grades when it is reported again', async () => {
     const grades = () => readFileSync(join(folderAt(commit), 'term', 'grades.csv'), 'utf8');
@@ -100,7 +100,7 @@ test.each([
     '96e7d113',
   ].map((commit) => `${commit}/own-tests`),
   ...['4d8786f9', '9ea96489', '96e7d113'].map((commit) => `${commit}/scenarios`),
-  '82612e24/own-lab',
+  '2ed78fb8/own-lab',
 ])('a class with the staff’s tests, %s, has the same grades when it is reported again', async (cwd) => {
   const grades = () => readFileSync(join(folderAt(cwd), 'run', 'grades.csv'), 'utf8');
   const before = grades();
@@ -124,7 +124,7 @@ test.each([
   '9ea96489',
   '382a837b',
   '96e7d113',
-  '82612e24',
+  '2ed78fb8',
 ])('the commands, options and choices of %s are still there', (version) => {
   const lines = readFileSync(join(folderAt(version), 'surface.txt'), 'utf8').match(/^labs .*/gm) ?? [];
   expect(lines.length).toBeGreaterThan(250);
