@@ -124,7 +124,7 @@ export const FAULT_PLANS: readonly FaultPlan[] = [
       const isNear = (client: SimNode) => deployment.siteOf(client) === deployment.siteOf(target);
       const client = system.clients.find(isNear) ?? known(system.clients[0], 'client');
       cluster.partition([target, client]);
-      return () => cluster.heal();
+      return () => cluster.connectAll();
     },
   },
 
@@ -137,7 +137,7 @@ export const FAULT_PLANS: readonly FaultPlan[] = [
       const inside = deployment.nodesAt(deployment.siteAt(-1));
       if (inside.length === 0 || inside.length === cluster.nodes.length) return null;
       cluster.partition(inside);
-      return () => cluster.heal();
+      return () => cluster.connectAll();
     },
   },
 

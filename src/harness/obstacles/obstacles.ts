@@ -64,7 +64,7 @@ export function endObstacles(
 ): void {
   faults.mayOmit = () => false;
   for (const { group, repairs } of obstacles) {
-    group?.heal();
+    group?.connectAll();
     for (const repair of repairs) faults.inject(repair);
   }
   world.isFaultFree = true;

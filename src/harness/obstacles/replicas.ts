@@ -4,5 +4,5 @@ import type { SimNode } from '../nodes/sim-node.ts';
 export interface Replicas {
   readonly servers: readonly SimNode[];
   /** Lets all servers reach each other again. */
-  heal(): void;
+  connectAll(): void;
 }

@@ -20,7 +20,7 @@ tests.add('lost-replies', 'a write retried after a lost reply and another client
     const [clerk, other] = [cluster.clerk(), cluster.clerk()];
     for (const first of WRITES) {
       for (const second of WRITES) {
-        const letAnswer = cluster.drop({ from: cluster.server, to: clerk.node }).stop;
+        const letAnswer = cluster.cut({ from: cluster.server, to: clerk.node }).stop;
         const overtake = async () => {
           await cluster.sleep(ARRIVAL_MS);
           await other.get('k');

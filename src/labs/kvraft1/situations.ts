@@ -39,7 +39,7 @@ async function disturbUnderLoad(cluster: Kvraft1Cluster, options: Disturbances):
       await crashAllFor(cluster, ELECTION_MS);
     }
     await keepBusy(cluster, disturbed);
-    if (partitions) cluster.heal();
+    if (partitions) cluster.connectAll();
     burst.end();
     await cluster.soon(allDone);
     for (let key = 0; key < Math.min(keys, clerks.length); key++) await cluster.soon(reader.get(`k${key}`));

@@ -18,8 +18,7 @@ export function raftOffer({ hasCommands, crashes: persists, takesSnapshots }: Fe
         crashable: cluster.servers,
         isVolatile: !persists,
         verbs: logVerbs(cluster),
-        probe: () =>
-          hasCommands ? cluster.agreeInMajority('probe', undefined, new Map()) : cluster.leaderOfMajority(),
+        probe: () => (hasCommands ? cluster.agree('probe', undefined, new Map()) : cluster.leader()),
         lag: () => (cluster.running.length === 0 ? undefined : lagOf(cluster)),
         counts: () => cluster.counts,
       };
@@ -43,7 +42,7 @@ function logVerbs(cluster: RaftCluster): OwnVerbs {
     agree(command, servers) {
       commands.set(JSON.stringify(command), command);
       const accepted = new Map<number, number>();
-      return () => cluster.agreeInMajority(command, servers, accepted);
+      return () => cluster.agree(command, servers, accepted);
     },
     applied(server) {
       const isBooting = booted.get(server) !== server.incarnation;

@@ -42,6 +42,6 @@ export async function untilAnswered(
   );
   // A reply with a wrong term is a mistake, unless a call brings the real answer.
   if (hasRepliedWithNumber && 2 * answered.length < replies.length) return false;
-  cluster.heal(muted);
+  cluster.connect(...muted);
   return watch.until(condition, withinMs);
 }

@@ -164,7 +164,7 @@ tests.add('crossing-handovers', 'two groups that exchange shards recover from lo
       // A group that pushes shards does not hear that one has arrived; one that pulls them asks in vain. Each direction
       // is lost in half of the rounds.
       const [from, to] = round < CROSSING_HANDOVERS_ROUNDS / 2 ? [taker, giver] : [giver, taker];
-      const letHear = cluster.drop({ from: cluster.group(from).servers, to: cluster.group(to).servers }).stop;
+      const letHear = cluster.cut({ from: cluster.group(from).servers, to: cluster.group(to).servers }).stop;
       await cluster.move(given, taker);
       await cluster.sleep(HANDOVER_MS);
       await cluster.move(returned, giver);
@@ -196,14 +196,14 @@ tests.add('away-again', 'a shard is not deleted by a late acknowledgment of its 
       // The second group takes the shard in, and the first one does not hear of it.
       const disturbed = cluster.disturbPassage(
         (from, to) => from === first && to === second,
-        () => cluster.drop({ from: second.servers, to: first.servers }).stop,
+        () => cluster.cut({ from: second.servers, to: first.servers }).stop,
       );
       await cluster.move(shard, 101);
       const letHear = await disturbed;
       await cluster.sleep(HANDOVER_MS);
 
       // The shard comes back, and the first group cannot ask about the first departure.
-      const letAsk = cluster.drop({ from: first.servers, to: second.servers }).stop;
+      const letAsk = cluster.cut({ from: first.servers, to: second.servers }).stop;
       letHear();
       await cluster.move(shard, 100);
       await cluster.sleep(HANDOVER_MS);
@@ -285,7 +285,7 @@ tests.add('outdated-copy', 'a group waiting for a shard rejects that shard’s d
 
       // The taker waits for the shard once more when the copy arrives.
       await cluster.sleep(Math.max(0, lateMs - HANDOVER_MS - world.nowMs));
-      const letThrough = cluster.drop({ from: giver, to: taker }).stop;
+      const letThrough = cluster.cut({ from: giver, to: taker }).stop;
       await cluster.move(shard, 101);
       await cluster.sleep(3 * HANDOVER_MS);
       letThrough();
@@ -342,7 +342,7 @@ tests.add('retry-at-new-owner', 'a shard’s new owner does not reapply an appen
     const clerks = keys.map(() => cluster.clerk());
     await Promise.all(clerks.map((clerk, i) => cluster.soon(clerk.get(keys[i]!))));
     const nodes = clerks.map(({ node }) => node);
-    const letHear = cluster.drop({ from: cluster.group(100).servers, to: nodes }).stop;
+    const letHear = cluster.cut({ from: cluster.group(100).servers, to: nodes }).stop;
     const appends = background(Promise.all(clerks.map((clerk, i) => clerk.append(keys[i]!, `x retried ${i} y`))));
     await cluster.sleep(50);
 

@@ -74,7 +74,7 @@ export const BITCOIN_QUESTIONS = askedAfter(nameParties, people, threeRegions, {
       await blocks(stage, 30);
       const longer = known((await chainOf(stage, 0)).hashes.at(-1), 'block in the chain');
       await noteHeights(stage, { majority: 0, minority: 3 });
-      stage.heal();
+      stage.connectAll();
       await blocks(stage, 5);
       const chains = await Promise.all([0, 1, 2, 3, 4].map((peer) => chainOf(stage, peer)));
       const isAgreed = chains.every(({ hashes }) => hashes.includes(longer));
@@ -102,7 +102,7 @@ export const BITCOIN_QUESTIONS = askedAfter(nameParties, people, threeRegions, {
       await y.sends(payment, 3);
       await blocks(stage, 20);
       await noteHeights(stage, { majority: 0, minority: 3 });
-      stage.heal();
+      stage.connectAll();
       await blocks(stage, 15);
       return z.isPaid(payment);
     },
@@ -133,7 +133,7 @@ export const BITCOIN_QUESTIONS = askedAfter(nameParties, people, threeRegions, {
       }
       await noteHeights(stage, { others: 0, 'Z’s peer': 4 });
       stage.note(isShipped ? 'Z has shipped' : 'Z has not shipped, for lack of six confirmations');
-      stage.heal();
+      stage.connectAll();
       await blocks(stage, 15);
       if (!isShipped) return 'no, Z still waits';
       return (await z.isPaid(toZ)) ? 'no, Z is paid' : 'yes: the payment that Z saw in a block is gone';

@@ -193,7 +193,7 @@ export const BLOCKSTACK_QUESTIONS = askedAbout(people, threeRegions, {
       stage.partition(cut);
       await Promise.all([ask(stage, 'alice', 'register', 'rtm'), ask(stage, 'mallory', 'register', 'rtm')]);
       await ownersOf(stage, 'rtm');
-      stage.heal();
+      stage.connectAll();
       await settle(stage);
       return `the name servers say ${await ownersOf(stage, 'rtm')}`;
     },

@@ -337,7 +337,7 @@ export const ETHEREUM_QUESTIONS = askedAfter(castOf, people, threeRegions, {
       await blocks(stage, 3);
       void z.calls(board, 'write', ['Eat at Z’s'], { value: 10, gasLimit: 300_000 });
       await blocks(stage, 2);
-      stage.heal();
+      stage.connectAll();
       await blocks(stage, 8);
       return (await z.reads(board, 'message')) === 'Eat at Z’s' ? told : 'no: the text of Y stays';
     },

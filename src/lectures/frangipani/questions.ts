@@ -32,7 +32,7 @@ function inTime(stage: Stage, seen: Promise<string>): Promise<string> {
 
 /** Lets nothing of a workstation reach a pair of Petal's servers any more. */
 function cutFromPair(stage: Stage, workstation: SimNode, pair: number): void {
-  stage.drop({ from: workstation, to: [`petal ${pair}a`, `petal ${pair}b`].map((name) => stage.node(name)) });
+  stage.cut({ from: workstation, to: [`petal ${pair}a`, `petal ${pair}b`].map((name) => stage.node(name)) });
 }
 
 /** Gives the first servers of Petal's pairs a lane, and the second ones another. */
@@ -331,7 +331,7 @@ export const FRANGIPANI_QUESTIONS = askedAfter(workstationsOf, frangipani, datac
       stage.begin();
       stage.partition([ws1]);
       await stage.call(ws2, 'write', '/x', 'new');
-      stage.heal();
+      stage.connectAll();
       return `WS1 reads the ${(await stage.call<string>(ws1, 'read', '/x')) ?? 'no such file'} content`;
     },
     answer: 'WS1 reads the new content',
@@ -455,9 +455,9 @@ export const FRANGIPANI_QUESTIONS = askedAfter(workstationsOf, frangipani, datac
       await stage.call(ws2, 'read', '/f');
       for (const pair of [0, 1]) {
         const [a, b] = [stage.node(`petal ${pair}a`), stage.node(`petal ${pair}b`)];
-        stage.dropBothWays(a, b);
-        stage.drop({ from: ws1, to: b });
-        stage.drop({ from: ws2, to: a });
+        stage.cutBothWays(a, b);
+        stage.cut({ from: ws1, to: b });
+        stage.cut({ from: ws2, to: a });
       }
       await stage.sleep(2_000);
       stage.begin();

@@ -116,7 +116,7 @@ export const GFS_QUESTIONS = askedAfter(fileWithA, gfs, datacenter, {
       'The secondary S3 does not hear the primary S1 any more. C1 appends b, and is told that this has succeeded. Then C2, whose nearest replica is S3, opens the file. Does C2 see b?',
     async playWithOwnSetUp(stage) {
       const { c1, c2, s1: primary, s3: secondary } = await fileWith(stage, 'a', 'rack-3');
-      stage.drop({ from: primary, to: secondary });
+      stage.cut({ from: primary, to: secondary });
       await stage.call(c1, 'append', FILE, 'b');
       return (await recordsAt(stage, c2)).includes('b');
     },
@@ -130,7 +130,7 @@ export const GFS_QUESTIONS = askedAfter(fileWithA, gfs, datacenter, {
     question:
       'A file has the record a. The secondary S3 misses the append of b, so the primary reports an error to C1. How often does a reader at the primary find b in the end?',
     async play(stage, { c1, s1: primary, s3: secondary }) {
-      stage.drop({ from: primary, to: secondary });
+      stage.cut({ from: primary, to: secondary });
       await stage.call(c1, 'append', FILE, 'b');
       await stage.call(c1, 'open', FILE);
       const found = told(await stage.call<string[]>(c1, 'read', FILE));
@@ -230,7 +230,7 @@ export const GFS_QUESTIONS = askedAfter(fileWithA, gfs, datacenter, {
     question:
       'A file has the record a. The coordinator cannot reach the primary S1, but clients can. C2 asks the coordinator for a primary and appends b, and C1 appends c at S1. Does a split brain lose one of them?',
     async play(stage, { c1, c2, s1: primary }) {
-      stage.dropBothWays(stage.node('coordinator'), primary);
+      stage.cutBothWays(stage.node('coordinator'), primary);
       await stage.sleep(500);
       await stage.call(c2, 'append', FILE, 'b');
       await stage.call(c1, 'append', FILE, 'c');

@@ -139,7 +139,7 @@ export const MEMCACHE_QUESTIONS = askedAfter(storeV1, memcache, threeRegions, {
     async play(stage, { one, two, database, cache }) {
       await valueOfK(stage, one);
       stage.begin();
-      const deletes = stage.drop({ from: database, to: cache });
+      const deletes = stage.cut({ from: database, to: cache });
       await stage.write(two, 'k', 'v2');
       deletes.stop();
       await stage.sleep(1_000);

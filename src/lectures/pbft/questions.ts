@@ -109,8 +109,8 @@ export const PBFT_QUESTIONS = askedAfter(castOf, pbft, rack, {
     async play(stage, { R0, R1, R2, last: R3, C1, C2 }) {
       stage.name({ C2 });
       const others = [R0, R1, R2];
-      for (const from of [...others, R3]) stage.drop({ from, to: from === R0 ? [R1] : others });
-      stage.drop({ from: C1, to: R1 });
+      for (const from of [...others, R3]) stage.cut({ from, to: from === R0 ? [R1] : others });
+      stage.cut({ from: C1, to: R1 });
       stage.leaveOut(/^(messages|pre|commit|reply|request|view-change|asks|in view)/);
       stage.note('R0 proposes #1: x = A and #2: x = B; prepares reach R3 alone');
       const first = stage.write(C1, 'x', 'A');
@@ -119,10 +119,10 @@ export const PBFT_QUESTIONS = askedAfter(castOf, pbft, rack, {
       await stage.sleep(10);
       stage.partition([R3]);
       await stage.sleep(SUSPECTED_MS);
-      for (const from of others) stage.stopDropping({ from, to: others });
+      for (const from of others) stage.mend({ from, to: others });
       await Promise.all([first, second]);
-      stage.stopDropping({ from: R3, to: others });
-      stage.heal();
+      stage.mend({ from: R3, to: others });
+      stage.connectAll();
       await stage.sleep(1_000);
       const { x } = (await inspect(stage, R3)).registers;
       return `R1 ends with x = ${(await inspect(stage, R1)).registers.x}, and R3 with x = ${x}`;
@@ -146,7 +146,7 @@ export const PBFT_QUESTIONS = askedAfter(castOf, pbft, rack, {
       stage.partition([R0, R3]);
       const next = stage.write(C1, 'y', '2');
       await stage.sleep(SUSPECTED_MS);
-      stage.heal();
+      stage.connectAll();
       await next;
       await stage.sleep(1_000);
       const { view, registers } = await inspect(stage, R3);

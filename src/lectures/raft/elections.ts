@@ -76,7 +76,7 @@ export const ELECTION_QUESTIONS = askedAfter(Group.ledByS1, raftWith({ hasTimers
       await group.submit('S1');
       await group.elect('S3');
       await group.submit('S3');
-      stage.heal();
+      stage.connectAll();
       await stage.sleep(HEARTBEATS_MS);
       const [s2, s3] = [await group.view('S2'), await group.view('S3')];
       return `as entry 1, S2 executes that of term ${s2.executed[0]}, and S3 that of term ${s3.executed[0]}`;
@@ -118,7 +118,7 @@ export const ELECTION_QUESTIONS = askedAfter(Group.ledByS1, raftWith({ hasTimers
       void group.timeOut('S2');
       await stage.sleep(0.1);
       // S2’s request has left. Nothing later of S2 reaches S1.
-      group.drop({ from: 'S2', to: 'S1' });
+      group.cut({ from: 'S2', to: 'S1' });
       await stage.sleep(20);
       const leaders = await group.leaders();
       return leaders.length === 1 ? `no: ${leaders} leads now` : `yes: ${leaders.join(' and ')} both lead`;
@@ -197,7 +197,7 @@ export const ELECTION_QUESTIONS = askedAfter(Group.ledByS1, raftWith({ hasTimers
       await stage.sleep(50);
       stage.begin();
       const { term } = await group.view(leader);
-      const dropped = group.drop({ from: leader, to: follower });
+      const dropped = group.cut({ from: leader, to: follower });
       await stage.sleep(100);
       dropped.stop();
       await stage.sleep(HEARTBEATS_MS);
@@ -256,7 +256,7 @@ export const ELECTION_QUESTIONS = askedAfter(Group.ledByS1, raftWith({ hasTimers
     async play(stage, group) {
       group.partition(['S1'], ['S2', 'S3']);
       await group.elect('S2');
-      stage.heal();
+      stage.connectAll();
       group.partition(['S1'], ['S2']);
       await stage.sleep(HEARTBEATS_MS);
       return !(await group.view('S1')).isLeader;

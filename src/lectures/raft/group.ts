@@ -106,8 +106,8 @@ export class Group {
     this.#stage.delay(this.#stage.node(from), this.#stage.node(to), latencyMs);
   }
 
-  drop(way: { from: string; to: string }): { stop(): void } {
-    return this.#stage.drop({ from: this.#stage.node(way.from), to: this.#stage.node(way.to) });
+  cut(way: { from: string; to: string }): { stop(): void } {
+    return this.#stage.cut({ from: this.#stage.node(way.from), to: this.#stage.node(way.to) });
   }
 
   async #tell(servers: readonly string[], method: string): Promise<void> {

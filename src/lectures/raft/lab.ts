@@ -54,7 +54,7 @@ export const LAB_QUESTIONS = askedAfter(Group.ledByS1, raftWith({}), oneMillisec
       group.delay('S2', 'S1', 90);
       await group.timeOut('S1');
       await group.elect('S3');
-      group.drop({ from: 'S1', to: 'S2' });
+      group.cut({ from: 'S1', to: 'S2' });
       await group.timeOut('S1');
       await stage.sleep(20);
       const leaders = await group.leaders();
@@ -79,7 +79,7 @@ export const LAB_QUESTIONS = askedAfter(Group.ledByS1, raftWith({}), oneMillisec
       await group.submit('S1');
       await group.elect('S2');
       await group.submit('S2');
-      stage.heal();
+      stage.connectAll();
       await stage.sleep(HEARTBEATS_MS);
       const [term] = (await group.view('S1')).executed;
       return term === 1
@@ -123,7 +123,7 @@ export const LAB_QUESTIONS = askedAfter(Group.ledByS1, raftWith({}), oneMillisec
       group.crash('S3');
       group.delay('S2', 'S1', 30);
       await group.submit('S1');
-      group.drop({ from: 'S1', to: 'S2' });
+      group.cut({ from: 'S1', to: 'S2' });
       await group.submit('S1');
       const [{ executed }, { log }] = [await group.view('S1'), await group.view('S2')];
       return executed.length > log.length

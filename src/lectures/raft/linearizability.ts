@@ -118,7 +118,7 @@ export const LINEARIZABILITY_QUESTIONS = askedAbout(raftWith({ clients: 3 }), on
     system: raftWith({ clients: 1 }),
     async play(stage) {
       const group = await Group.ledByS1(stage);
-      group.drop({ from: 'S1', to: 'C1' });
+      group.cut({ from: 'S1', to: 'C1' });
       await group.ask('C1', 'append', 'S1', 'x', 'a');
       await stage.sleep(HEARTBEATS_MS);
       group.crash('S1');
@@ -158,7 +158,7 @@ export const LINEARIZABILITY_QUESTIONS = askedAbout(raftWith({ clients: 3 }), on
     system: raftWith({ clients: 1, maxRaftState: 1 }),
     async play(stage) {
       const group = await Group.ledByS1(stage);
-      group.drop({ from: 'S1', to: 'C1' });
+      group.cut({ from: 'S1', to: 'C1' });
       await group.ask('C1', 'append', 'S1', 'x', 'a');
       await stage.sleep(HEARTBEATS_MS);
       await group.restart('S1', 'S2', 'S3');

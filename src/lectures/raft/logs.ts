@@ -165,7 +165,7 @@ export const LOG_QUESTIONS = askedAfter(Group.on, raftWith({}), oneMillisecond, 
       await group.elect('S1');
       const [, first] = (await group.view('S1')).executed;
       group.crash('S1');
-      stage.heal();
+      stage.connectAll();
       await group.elect('S5');
       await group.submit('S5');
       const [, second] = (await group.view('S5')).executed;
@@ -189,7 +189,7 @@ export const LOG_QUESTIONS = askedAfter(Group.on, raftWith({}), oneMillisecond, 
       await group.submit('S1');
       stage.begin();
       group.crash('S1');
-      stage.heal();
+      stage.connectAll();
       const hasWon = await group.elect('S5');
       return `${(await group.view('S2')).log.includes(2) ? 'no' : 'yes'}: S5 ${hasWon ? 'wins' : 'loses'} the election`;
     },

@@ -27,7 +27,7 @@ export const PERSISTENCE_QUESTIONS = askedAfter(Group.ledByS1, raftWith({}), one
       await group.submit('S1');
       group.crash('S1');
       await group.restart('S2');
-      stage.heal();
+      stage.connectAll();
       await group.timeOut('S3');
       await group.submit('S3');
       const [{ isLeader }, { log }] = [await group.view('S3'), await group.view('S2')];
@@ -94,7 +94,7 @@ export const PERSISTENCE_QUESTIONS = askedAfter(Group.ledByS1, raftWith({}), one
       await group.restart('S1');
       await group.elect('S2');
       await group.submit('S2');
-      stage.heal();
+      stage.connectAll();
       await stage.sleep(HEARTBEATS_MS);
       const [own, leaders] = [
         (await group.view('S1')).executed.join(' and '),

@@ -176,7 +176,7 @@ export const RPC_QUESTIONS = askedAfter(castOf, atMostOnce, rack, {
       'With best-effort RPC, the reply to Put("x", 10) gets lost, and the server executes the put a second time. There is no other write of x. Is best effort good enough here?',
     system: bestEffort,
     async play(stage, { server, client }) {
-      const replies = stage.drop({ from: server, to: client });
+      const replies = stage.cut({ from: server, to: client });
       const writing = stage.write(client, 'x', '10');
       await stage.sleep(1);
       replies.stop();
@@ -199,7 +199,7 @@ export const RPC_QUESTIONS = askedAfter(castOf, atMostOnce, rack, {
     question:
       'The server has appended a record, but its reply gets lost, and the client sends the request again. How many records are there?',
     async play(stage, { server, client, reader }) {
-      const replies = stage.drop({ from: server, to: client });
+      const replies = stage.cut({ from: server, to: client });
       const appending = stage.request(client, { op: 'append', key: 'list', value: 'record' });
       await stage.sleep(1);
       replies.stop();
@@ -307,7 +307,7 @@ export const RPC_QUESTIONS = askedAfter(castOf, atMostOnce, rack, {
       // These writes fill the log.
       for (const size of [60_000, 60_000, 1]) await stage.write(other, 'x', '.'.repeat(size));
       stage.restart(server);
-      stage.heal();
+      stage.connectAll();
       await appending;
       return recordsIn(stage, reader);
     },

@@ -134,7 +134,7 @@ export const SPANNER_QUESTIONS = askedAbout(spanner, threeRegions, {
       const client = stage.clientAt(stage.deployment.siteOf(coordinator));
       nameParties(stage, { client });
       // The group of y can vote, but hears nothing.
-      const dropped = stage.drop({ from: coordinator, to: replicasOf(stage, 'y') });
+      const dropped = stage.cut({ from: coordinator, to: replicasOf(stage, 'y') });
       await writeBoth(stage, client, '1', '1');
       stage.crash(coordinator);
       dropped.stop();

@@ -28,12 +28,12 @@ export const CONCURRENCY_CONTROL_QUESTIONS = askedAfter(openAccounts, twoPhaseCo
     async play(stage, { b, tc, one, two }) {
       const t1 = stage.request(one, ...TRANSFER);
       await untilPrepared(stage, b);
-      stage.drop({ from: tc, to: b });
+      stage.cut({ from: tc, to: b });
       await t1;
       await stage.sleep(5);
       const t2 = audit(stage, two);
       await stage.sleep(100);
-      stage.stopDropping({ from: tc, to: b });
+      stage.mend({ from: tc, to: b });
       return inWords(await t2);
     },
     answer: 'T2 sees x = 11 and y = 9: all of T1',

@@ -103,7 +103,7 @@ export const VM_FT_QUESTIONS = askedAfter(machinesOf, vmFt, rack, {
     async play(stage, { primary, backup, one, two }) {
       await stage.write(one, 'x', '10');
       stage.begin();
-      stage.drop({ from: primary, to: backup });
+      stage.cut({ from: primary, to: backup });
       const request = { id: 'last', steps: [{ op: 'write', key: 'x', value: '11' }] };
       const isTold = await stage.endsWithin(100, stage.call(one, 'request', request));
       stage.crash(primary, one);
@@ -120,7 +120,7 @@ export const VM_FT_QUESTIONS = askedAfter(machinesOf, vmFt, rack, {
     question:
       'The primary has appended a record and crashes just after it has sent the reply, which gets lost. The backup has the record, too, and discarded its reply. The client asks again. How many records are there?',
     async play(stage, { primary, one, two }) {
-      stage.drop({ from: primary, to: one });
+      stage.cut({ from: primary, to: one });
       const appending = stage.request(one, { op: 'append', key: 'list', value: 'record' });
       await stage.sleep(5);
       stage.crash(primary);

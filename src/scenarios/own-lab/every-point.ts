@@ -103,7 +103,7 @@ const ISOLATION: PointFault<OwnWorkload> = {
   what: 'the receiver is cut off from the other servers',
   async strike({ node, server = node }, workload, run) {
     const { cluster } = workload.own;
-    const reconnect = cluster.dropBothWays(
+    const reconnect = cluster.cutBothWays(
       [server],
       cluster.servers.filter((other) => other !== server),
     );

@@ -57,8 +57,8 @@ export function prepareRandomFaults(world: World, test: AddedTest): PreparedTest
     duplicates,
     ...(duplicates && { staleShare: 0.3 }),
     ownFaults: {
-      isolate: ({ node, outsiders }) => cluster.dropBothWays([node], outsiders),
-      'cut off from the servers': ({ node }) => cluster.dropBothWays([node], others(node)),
+      isolate: ({ node, outsiders }) => cluster.cutBothWays([node], outsiders),
+      'cut off from the servers': ({ node }) => cluster.cutBothWays([node], others(node)),
       pause: ({ node }) => cluster.pause(node),
       ...(mortal.length > 0 && recoveryMs === undefined && crashes),
     },

@@ -44,7 +44,7 @@ export class ScenarioFaults {
   endAll(): void {
     const cluster = this.#cluster;
     cluster.faults.mayOmit = () => false;
-    if (this.#smallerSides().length > 0) cluster.heal();
+    if (this.#smallerSides().length > 0) cluster.connectAll();
     if (this.canRestart) cluster.restart(...this.#crashed());
     cluster.resume(...this.groups.flat().filter(isPaused));
     this.repairLinks();

@@ -104,7 +104,7 @@ export function networkVerbs(context: Context): Network {
       });
     }),
     heal: driver.action(() => {
-      if (sides.length > 0) cluster.heal();
+      if (sides.length > 0) cluster.connectAll();
       sides = [];
       faults.repairLinks();
       filters.endAll();

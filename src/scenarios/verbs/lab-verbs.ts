@@ -71,7 +71,7 @@ export function groupVerbs(context: Context, group: ServerGroup): object {
   const verbs: OwnVerbs = {
     servers: group.servers,
     others: (...excluded) => group.others(...excluded),
-    leader: () => () => group.leaderOfMajority(),
+    leader: () => () => group.leader(),
     async state(node) {
       // A paused server cannot answer, but its state is still the one that it showed last.
       const state = (isPaused(node) ? undefined : await group.state(node)) ?? group.watch.roleOf(node);

@@ -42,22 +42,22 @@ export async function electFreshLeaders(group: ServerGroup, sender?: SimNode): P
   await group.sleep(2 * HEARTBEAT_MS);
   group.mute(first);
   const stale = await replace(first);
-  group.heal();
+  group.connectAll();
   if (stale === undefined) return undefined;
   const others = group.others(stale);
   const unheard = group.world.nodes.filter((node) => node !== sender && !group.servers.includes(node));
-  const cuts = [group.drop({ from: unheard, to: stale }).stop, group.drop({ from: stale, to: others }).stop];
+  const cuts = [group.cut({ from: unheard, to: stale }).stop, group.cut({ from: stale, to: others }).stop];
   // All of them arrive together later, so the stale leader applies the other entry before it looks at its role again.
-  for (const other of others) group.hold({ kind: 'request', from: other, to: stale });
+  for (const other of others) group.holdOnLinks({ kind: 'request', from: other, to: stale });
   group.restart(first);
   const successor = await replace(stale);
-  if (sender && successor) cuts.push(group.drop({ from: sender, to: successor }).stop);
+  if (sender && successor) cuts.push(group.cut({ from: sender, to: successor }).stop);
   const reconnect = async () => {
     group.mute(stale);
     for (const end of cuts) end();
     group.release();
     await group.watch.until(() => !group.watch.leads(stale), 2 * HEARTBEAT_MS);
-    group.heal();
+    group.connectAll();
   };
   return { stale, successor, reconnect };
 }

@@ -25,7 +25,7 @@ async function readAroundConfirmation(cluster: AnyGroup): Promise<void> {
   const stranded = [writer, ...readers.map(({ clerk }) => clerk)];
   await cluster.sleep(ELECTION_MS);
   for (const clerk of stranded) await cluster.soon(clerk.get('news'));
-  const leader = await cluster.leader();
+  const leader = await cluster.checkOneLeader();
   const others = cluster.others(leader);
   for (const clerk of stranded) cluster.limit(clerk, [leader]);
   cluster.limit(other, others);
@@ -43,7 +43,7 @@ async function readAroundConfirmation(cluster: AnyGroup): Promise<void> {
   }
   await cluster.sleep(REPLICATION_MS);
 
-  cluster.heal();
+  cluster.connectAll();
   for (const clerk of [other, ...stranded]) cluster.limit(clerk, cluster.servers);
   await cluster.soon(Promise.all(waiting));
   // This get tells a stale read from a lost write.

@@ -39,7 +39,7 @@ async function partition(group: ServerGroup, leader: SimNode, options: FailOverO
   work(undefined);
   for (let entries = random.pick([0, 1, 1, 3]); entries > 0; entries--) await triggers.next('persisted', REQUEST_MS);
   await group.sleep(random.between(0, REPLICATION_MS));
-  const ends = [group.drop({ from: minority, to: majority }).stop, group.drop({ from: majority, to: minority }).stop];
+  const ends = [group.cut({ from: minority, to: majority }).stop, group.cut({ from: majority, to: minority }).stop];
   if (random.chance(0.6)) work({ kind: 'partitioned', node: leader });
   await group.watch.until(() => majority.some((server) => server === group.shownLeader), ELECTION_MS);
   for (let turns = random.pick([0, 1, 2, 2]); turns > 0; turns--) {
@@ -58,7 +58,7 @@ async function partition(group: ServerGroup, leader: SimNode, options: FailOverO
 /** Lets a follower come back with a later term, so that the leader steps down without any wait (Raft dissertation §9.6). */
 async function disrupt(group: ServerGroup, leader: SimNode, { random, work }: FailOverOptions): Promise<void> {
   const follower = random.pick(group.others(leader));
-  const reconnect = group.dropBothWays([follower], group.others(follower));
+  const reconnect = group.cutBothWays([follower], group.others(follower));
   await group.watch.until(() => group.watch.termOf(follower) > group.watch.termOf(leader), ELECTION_MS / 2);
   if (random.chance(0.7))
     group.intercept('delay', 'reply', leader, group.others(leader, follower), { count: REPLIES_MAX });

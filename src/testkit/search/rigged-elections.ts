@@ -55,7 +55,7 @@ export class RiggedElections implements Observer {
   stop(): void {
     this.#setClocks(() => 1);
     this.#uncut();
-    this.#group.heal();
+    this.#group.connectAll();
   }
 
   onArrival(rpc: Rpc): void {
@@ -63,7 +63,7 @@ export class RiggedElections implements Observer {
     if (cutOff?.from !== rpc.from || !this.#group.servers.includes(rpc.to) || !cutOff.at(rpc)) return;
     this.#cutOff = undefined;
     const group = this.#group;
-    const resume = group.drop({ from: rpc.from, to: group.others(rpc.from) }).stop;
+    const resume = group.cut({ from: rpc.from, to: group.others(rpc.from) }).stop;
     if (!cutOff.isCandidate) return;
     group.world.scheduler.scheduleTask(REPLY_MS, () => {
       if (this.#campaign !== cutOff || group.shownLeader === cutOff.from) return;
@@ -111,7 +111,7 @@ export class RiggedElections implements Observer {
     if (random.chance(0.5)) this.#cutOff = { from: leader, at: (rpc) => triggers.hasPayload(rpc), isCandidate: false };
     meanwhile(leader);
     if (reached.length > 0 && random.chance(0.2)) {
-      group.hold({ kind: 'reply', from: reached, to: leader, count: 2 * reached.length });
+      group.holdOnLinks({ kind: 'reply', from: reached, to: leader, count: 2 * reached.length });
     }
     await triggers.next(undefined, reached.length === 0 ? REPLY_MS : REPLICATION_MS);
     this.#cutOff = undefined;
@@ -127,7 +127,7 @@ export class RiggedElections implements Observer {
   #uncut(): void {
     const { servers, ids, world } = this.#group;
     const isCut = ids.some((from) => ids.some((to) => world.network.link(from, to).isCut));
-    if (isCut) this.#group.stopDropping({ from: servers, to: servers });
+    if (isCut) this.#group.mend({ from: servers, to: servers });
   }
 
   #setClocks(rateOf: (server: SimNode) => number): void {

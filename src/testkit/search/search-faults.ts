@@ -31,53 +31,53 @@ export const CRASH_POINT_MS = 200;
 
 /** Faults after which a Raft group elects another leader, if they hit the leader. */
 export const DEPOSING: Readonly<Record<string, SearchFault>> = {
-  isolate: (aim) => aim.cluster.dropBothWays([aim.node], aim.peers),
+  isolate: (aim) => aim.cluster.cutBothWays([aim.node], aim.peers),
   'minority partition'(aim) {
     const { random, node, peers } = aim;
     const companions = random.shuffle(peers).slice(0, Math.floor((peers.length - 1) / 2));
     const rest = peers.filter((peer) => !companions.includes(peer));
-    return aim.cluster.dropBothWays([node, ...companions], rest);
+    return aim.cluster.cutBothWays([node, ...companions], rest);
   },
   'random partition'({ random, node, peers, group }) {
     const side = [node, ...someOf(random, peers).slice(1)];
     group?.partition(side, group.others(...side));
-    return () => group?.heal();
+    return () => group?.connectAll();
   },
   'one candidate'({ random, node, peers, group }) {
     // The RPCs of only one server get through, so nobody else can be elected. A stale server is a telling choice.
     const progress = (server: SimNode) => group?.log.progressOf(server)?.index ?? 0;
     const order = random.shuffle(peers);
     if (random.chance(0.6)) order.sort((a, b) => progress(a) - progress(b));
-    group?.heal();
+    group?.connectAll();
     group?.mute(node, ...order.slice(1));
-    return () => group?.heal();
+    return () => group?.connectAll();
   },
   'no majority': (aim) => {
     const all = [aim.node, ...aim.peers];
-    return aim.cluster.drop({ from: all, to: all }).stop;
+    return aim.cluster.cut({ from: all, to: all }).stop;
   },
 };
 
 /** Faults that leave a follower behind. */
 export const LAGGING: Readonly<Record<string, SearchFault>> = {
-  isolate: (aim) => aim.cluster.dropBothWays([aim.node], aim.peers),
-  deaf: ({ cluster, node, peers }) => cluster.drop({ from: peers, to: node }).stop,
-  unheard: ({ cluster, node, peers }) => cluster.drop({ from: node, to: peers }).stop,
+  isolate: (aim) => aim.cluster.cutBothWays([aim.node], aim.peers),
+  deaf: ({ cluster, node, peers }) => cluster.cut({ from: peers, to: node }).stop,
+  unheard: ({ cluster, node, peers }) => cluster.cut({ from: node, to: peers }).stop,
 };
 
 /** Faults of the links between a server and its peers. */
 export const WITHIN_GROUP: Readonly<Record<string, SearchFault>> = {
-  'partial partition': (aim) => aim.cluster.dropBothWays([aim.node], someOf(aim.random, aim.peers)),
-  'cannot send': ({ cluster, random, node, peers }) => cluster.drop({ from: node, to: someOf(random, peers) }).stop,
+  'partial partition': (aim) => aim.cluster.cutBothWays([aim.node], someOf(aim.random, aim.peers)),
+  'cannot send': ({ cluster, random, node, peers }) => cluster.cut({ from: node, to: someOf(random, peers) }).stop,
   'cannot receive': ({ cluster, random, node, peers }) =>
-    cluster.drop({ from: random.chance(0.5) ? peers : someOf(random, peers), to: node }).stop,
+    cluster.cut({ from: random.chance(0.5) ? peers : someOf(random, peers), to: node }).stop,
   'slow link': (aim) => slowDown(aim, someOf(aim.random, aim.peers)),
 };
 
 /** Faults of the links between a server, or its whole group, and clients or other groups. */
 export const TO_OUTSIDERS: Readonly<Record<string, SearchFault>> = {
-  unreachable: (aim) => aim.cluster.dropBothWays(side(aim), someOf(aim.random, aim.outsiders)),
-  'replies lost': (aim) => aim.cluster.drop({ from: side(aim), to: someOf(aim.random, aim.outsiders) }).stop,
+  unreachable: (aim) => aim.cluster.cutBothWays(side(aim), someOf(aim.random, aim.outsiders)),
+  'replies lost': (aim) => aim.cluster.cut({ from: side(aim), to: someOf(aim.random, aim.outsiders) }).stop,
   'slow outside link': (aim) => slowDown(aim, someOf(aim.random, aim.outsiders)),
 };
 

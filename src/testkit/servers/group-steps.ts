@@ -6,7 +6,7 @@ export const HEARTBEATS_MS = 250;
 
 /** Puts the leader on one side of a partition, and all other servers on the other. */
 export async function cutOffLeader(group: ServerGroup): Promise<{ leader: SimNode; others: SimNode[] }> {
-  const leader = await group.leader();
+  const leader = await group.checkOneLeader();
   const others = group.others(leader);
   group.partition([leader], others);
   return { leader, others };
@@ -14,10 +14,10 @@ export async function cutOffLeader(group: ServerGroup): Promise<{ leader: SimNod
 
 /** Ends the partition. The old leader hears of the new one from the new entries, not from a reply to a call of its own. */
 export async function bringBackDeposed(group: ServerGroup, leader: SimNode): Promise<void> {
-  group.heal();
+  group.connectAll();
   group.mute(leader);
   await group.sleep(HEARTBEATS_MS);
-  group.heal();
+  group.connectAll();
 }
 
 /** The course tosses a coin for each server, so even parts are the most frequent ones. */

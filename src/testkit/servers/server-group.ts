@@ -34,7 +34,7 @@ export class ServerGroup extends Cluster {
   readonly watch: GroupWatch;
   /** Tells whether a scenario's filter catches messages. */
   isFiltered = (): boolean => false;
-  /** The number of times that {@link leader} asks the servers, and the pause before each time. */
+  /** The number of times that {@link checkOneLeader} asks the servers, and the pause before each time. */
   protected readonly asking = { times: 500, pauseMs: (time: number): number => (time === 0 ? 0 : POLL_MS) };
 
   /** Boots the servers. */
@@ -66,9 +66,9 @@ export class ServerGroup extends Cluster {
     return this.watch.leader;
   }
 
-  /** The leader that has shown itself, without a question or a pause; else as {@link leader}. */
+  /** The leader that has shown itself, without a question or a pause; else as {@link checkOneLeader}. */
   async currentLeader(): Promise<SimNode> {
-    return this.shownLeader ?? (await this.leader());
+    return this.shownLeader ?? (await this.checkOneLeader());
   }
 
   /**
@@ -77,7 +77,7 @@ export class ServerGroup extends Cluster {
    * @param patience how many times longer than usual that may take: clocks may be slow.
    * @throws PropertyViolated when nobody leads in time, or two lead in one term.
    */
-  async leader(patience = 1): Promise<SimNode> {
+  async checkOneLeader(patience = 1): Promise<SimNode> {
     const since = this.now;
     const { times, pauseMs } = this.asking;
     for (let time = 0; time < times * patience; time++) {
@@ -87,11 +87,11 @@ export class ServerGroup extends Cluster {
     }
     // The failing run shows each server's term.
     await this.askForTerms();
-    return this.timeOut(leaderElection, this.noLeader(this.connected, since), () => this.leader(patience));
+    return this.timeOut(leaderElection, this.noLeader(this.connected, since), () => this.checkOneLeader(patience));
   }
 
-  /** Like {@link leader}, but under any faults: it does not poll as the course does, and ignores a leader without a majority. */
-  async leaderOfMajority(): Promise<SimNode> {
+  /** Like {@link checkOneLeader}, but under any faults: it does not poll as the course does, and ignores a leader without a majority. */
+  async leader(): Promise<SimNode> {
     const since = this.now;
     while (this.world.nowMs < since.atMs + ANSWER_MS) {
       const leader = await this.askMajority();
@@ -244,11 +244,11 @@ export function repair(cluster: Cluster, groups: readonly ServerGroup[]): void {
     cluster.faults.inject({ kind: 'network-mode', isReliable: true, isReorderingReplies: false });
   }
   for (const group of groups) {
-    if (group.connected.length < group.servers.length) group.heal();
+    if (group.connected.length < group.servers.length) group.connectAll();
     group.restart(...group.others(...group.running));
   }
   if (hasLink(({ isEnabled }) => !isEnabled)) cluster.separate(servers);
-  if (hasLink(({ isCut }) => isCut)) cluster.stopDropping({ from: servers, to: servers });
+  if (hasLink(({ isCut }) => isCut)) cluster.mend({ from: servers, to: servers });
   if (hasLink(isPoor)) cluster.changeLinks(USUAL_QUALITY, servers, servers);
   for (const server of servers) if ((server.clock?.rate ?? 1) !== 1) cluster.setClock(server, 1);
 }

@@ -34,7 +34,7 @@ test.each([1, 2])(
         ];
         await blocks(stage, 4);
         stage.crash(stage.node('peer 2'));
-        stage.heal();
+        stage.connectAll();
         await blocks(stage, 2);
         stage.restart(stage.node('peer 2'));
         await Promise.all(transfers);

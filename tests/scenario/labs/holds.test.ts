@@ -12,7 +12,7 @@ const HOLDS = { strategy: { name: 'holds', salt: 1 } } as const;
 const silentLeader = scenario(RSM, {
   minimum: { sums: 1 },
   async run({ cluster }) {
-    const leader = await cluster.leader();
+    const leader = await cluster.checkOneLeader();
     cluster.changeLinks({ latencyMs: [100, 100] }, cluster.others(leader), [leader]);
     await cluster.sleep(500);
     const submitted = cluster.submitAt(leader);

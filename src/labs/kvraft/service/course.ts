@@ -58,7 +58,7 @@ tests.add('one-partition', 'progress in majority, no progress in minority, compl
     const everywhere = cluster.clerk();
     await cluster.soon(everywhere.put('1', '13'));
 
-    const leader = await cluster.leader();
+    const leader = await cluster.checkOneLeader();
     const minority = [leader, cluster.others(leader)[0] ?? leader];
     const majority = cluster.others(...minority);
     cluster.partition(majority, minority);
@@ -77,7 +77,7 @@ tests.add('one-partition', 'progress in majority, no progress in minority, compl
     await cluster.expectValue(inMajority, '1', '16');
     beyondCourse(cluster.world, 'further check', () => expectWaiting(cluster, writer, reader));
 
-    cluster.heal();
+    cluster.connectAll();
     for (const clerk of cluster.clerks) cluster.limit(clerk, cluster.servers);
     await cluster.soon(latePut, COMPLETION_MS);
     // The course's tester never waits for the get.

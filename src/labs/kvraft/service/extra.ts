@@ -45,7 +45,7 @@ tests.add('index-reuse', 'a pending request does not succeed when a different en
     for (let round = 0; round < INDEX_REUSE_ROUNDS; round++) {
       const late = cluster.clerk();
       await cluster.soon(late.put('k', `early ${round}`));
-      const leader = await cluster.leader();
+      const leader = await cluster.checkOneLeader();
       const others = cluster.others(leader);
       cluster.limit(late, [leader]);
       cluster.partition([leader], others);
@@ -84,13 +84,13 @@ tests.add('deposed-leader', 'a request to a deposed leader completes, even if no
       await cluster.sleep(2 * ELECTION_MS);
       await cluster.until(
         progress,
-        async () => (await cluster.leader()) !== leader,
+        async () => (await cluster.checkOneLeader()) !== leader,
         (since) => cluster.noLeader(others, since, [leader]),
       );
 
       // No other entry ever takes the index of the request. The new term alone must tell the old leader that it has
       // lost it.
-      cluster.heal();
+      cluster.connectAll();
       cluster.limit(clerk, cluster.servers);
       await cluster.soon(append);
       value += `x ${round} y`;
@@ -119,7 +119,7 @@ tests.add('stale-read', 'a leader that is partitioned right after a read does no
       if (early !== undefined && early !== `new ${round}`) {
         await cluster.blame(['k'], reader.wrongValue('k', early, `new ${round}`));
       }
-      cluster.heal();
+      cluster.connectAll();
       cluster.limit(reader, cluster.servers);
       await cluster.soon(read);
       await cluster.expectValue(reader, 'k', `new ${round}`);
@@ -142,7 +142,7 @@ tests.add('late-confirmation', 'a deposed leader does not serve stale reads afte
     const clerk = cluster.clerk();
     for (let round = 0; round < LATE_CONFIRMATION_ROUNDS; round++) {
       await cluster.soon(clerk.put('k', `old ${round}`));
-      const leader = await cluster.leader();
+      const leader = await cluster.checkOneLeader();
       const others = cluster.others(leader);
 
       // The others have the entry at once, and the leader hears of it when they have had another leader for long.
@@ -163,7 +163,7 @@ tests.add('late-confirmation', 'a deposed leader does not serve stale reads afte
       if (early !== undefined && early !== `new ${round}`) {
         await cluster.blame(['k'], reader.wrongValue('k', early, `new ${round}`));
       }
-      cluster.heal();
+      cluster.connectAll();
       for (const each of [clerk, writer, reader]) cluster.limit(each, cluster.servers);
       await cluster.soon(Promise.all([write, read]));
     }
@@ -182,7 +182,7 @@ tests.add('crash-after-reply', 'a write survives a leader crash right after the 
     let crashes = 0;
     await cluster.soon(clerk.put('k', value));
     for (let round = 0; round < CRASH_AFTER_REPLY_ROUNDS; round++) {
-      const leader = await cluster.leader();
+      const leader = await cluster.checkOneLeader();
       cluster.crashAfter(leader, 'reply', { withinMs: CRASH_WITHIN_MS });
       await cluster.soon(clerk.append('k', `x ${round} y`));
       value += `x ${round} y`;
@@ -209,11 +209,11 @@ tests.add('retry-at-new-leader', {
     let value = 'x start y';
     await cluster.soon(clerk.put('k', value));
     for (let round = 0; round < NEW_LEADER_ROUNDS; round++) {
-      const leader = await cluster.leader();
+      const leader = await cluster.checkOneLeader();
       const followers = cluster.others(leader);
 
       // The followers get the entry, and their answers are lost: no server knows that the entry could be committed.
-      const letAnswer = cluster.drop({ from: followers, to: leader }).stop;
+      const letAnswer = cluster.cut({ from: followers, to: leader }).stop;
       const append = clerk.append('k', `x ${round} y`);
       await cluster.sleep(REPLICATION_MS);
       cluster.crash(leader);
@@ -313,7 +313,7 @@ tests.add('held-back-requests', 'a client request that arrives after its retry a
     const allDone = background(appendAll(cluster, appends, { holdProbability: 0.5, holdDelayMs: [600, 3_000] }));
     for (let crash = 0; crash < 2; crash++) {
       await cluster.sleep(1_500);
-      const leader = await cluster.leader();
+      const leader = await cluster.checkOneLeader();
       cluster.crash(leader);
       await cluster.sleep(500);
       cluster.restart(leader);

@@ -68,7 +68,7 @@ async function lagAndCatchUp(cluster: KvCluster, { isLong }: { isLong: boolean }
     });
   }
 
-  cluster.heal();
+  cluster.connectAll();
   await cluster.soon(everywhere.put('e', 'E'));
   await cluster.expectValue(everywhere, 'c', 'C');
   await cluster.expectValue(everywhere, 'e', 'E');

@@ -46,7 +46,7 @@ tests.add('retry-after-restore', 'servers restarted from snapshots still detect 
 
     cluster.crashAll();
     cluster.restartAll();
-    await cluster.leader();
+    await cluster.checkOneLeader();
     await retryAt(cluster.servers);
   },
 });
@@ -55,7 +55,7 @@ tests.add('retry-after-install', 'a new leader detects a duplicate request known
   property: exactlyOnce,
   minimum: { operations: 49, faults: { cut: 2, partition: 2, mute: 3 } },
   async run({ cluster }) {
-    const leader = await cluster.leader();
+    const leader = await cluster.checkOneLeader();
     const late = cluster.others(leader)[0] ?? leader;
     const others = cluster.others(late);
     cluster.partition([late], others);
@@ -64,13 +64,13 @@ tests.add('retry-after-install', 'a new leader detects a duplicate request known
 
     // Only the server that was cut off can call others from now on, so only it can be elected. First it needs all that
     // they have.
-    cluster.heal();
+    cluster.connectAll();
     await cluster.untilSnapshot(progress, late);
     await cluster.sleep(ELECTION_MS);
     cluster.mute(...others);
     await cluster.until(
       progress,
-      async () => (await cluster.leader()) === late,
+      async () => (await cluster.checkOneLeader()) === late,
       (since) => cluster.noLeader([late], since, others),
     );
     await retryAt([late]);
@@ -91,7 +91,7 @@ tests.add('request-overtaken-by-snapshot', {
     await fillLog(cluster, cluster.clerk(others));
 
     // The old leader never sees what was committed at the index of its own entry.
-    cluster.heal();
+    cluster.connectAll();
     await cluster.untilSnapshot(progress, leader);
     cluster.limit(clerk, cluster.servers);
     await cluster.soon(append);

@@ -30,7 +30,7 @@ tests.add('one-partition', 'progress in majority, no progress in minority, compl
     const everywhere = cluster.clerk();
     const first = await putAtLeastOnce(cluster, everywhere, { key: 'k', value: '13', version: 0 });
 
-    const leader = await cluster.leader();
+    const leader = await cluster.checkOneLeader();
     const minority = [leader, ...cluster.others(leader).slice(-1)];
     const majority = cluster.others(...minority);
     cluster.partition(majority, minority);
@@ -51,7 +51,7 @@ tests.add('one-partition', 'progress in majority, no progress in minority, compl
     await expectEntry(cluster, inMajority, second);
     await expectEntry(cluster, inMajority, await putAtLeastOnce(cluster, inMajority, { ...second, value: '16' }));
 
-    cluster.heal();
+    cluster.connectAll();
     for (const clerk of [writer, reader]) cluster.limit(clerk, cluster.servers);
     const [last] = await Promise.all([cluster.soon(latePut, COMPLETION_MS), cluster.sleep(ELECTION_MS)]);
     await expectEntry(cluster, everywhere, last);

@@ -37,7 +37,7 @@ tests.add('stale-read', 'a leader that is partitioned right after a read does no
       // The election has just ended. If the old leader had a lease, it must be over by now.
       const read = reader.get('k');
       await within(cluster.world, ANSWER_MS, read);
-      cluster.heal();
+      cluster.connectAll();
       cluster.limit(reader, cluster.servers);
       await cluster.soon(read);
       cluster.expectLinearizable();
@@ -57,11 +57,11 @@ tests.add('retry-at-new-leader', 'a put replicated just before its leader crashe
     await cluster.write(clerk, 'k', 'start');
     for (let round = 0; round < NEW_LEADER_ROUNDS; round++) {
       const { version } = await cluster.soon(clerk.get('k'));
-      const leader = await cluster.leader();
+      const leader = await cluster.checkOneLeader();
       const followers = cluster.others(leader);
 
       // The followers get the entry, and their answers are lost: no server knows that the entry could be committed.
-      const letAnswer = cluster.drop({ from: followers, to: leader }).stop;
+      const letAnswer = cluster.cut({ from: followers, to: leader }).stop;
       const put = clerk.put('k', `round ${round}`, version);
       await cluster.sleep(REPLICATION_MS);
       cluster.crash(leader);
@@ -86,7 +86,7 @@ tests.add('crash-after-reply', 'a write survives a leader crash right after the 
     let crashes = 0;
     await cluster.write(clerk, 'k', 'start');
     for (let round = 0; round < CRASH_AFTER_REPLY_ROUNDS; round++) {
-      const leader = await cluster.leader();
+      const leader = await cluster.checkOneLeader();
       cluster.crashAfter(leader, 'reply', { withinMs: CRASH_WITHIN_MS });
       await cluster.write(clerk, 'k', `round ${round}`);
       if (!leader.isAlive) crashes++;

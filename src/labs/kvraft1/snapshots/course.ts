@@ -50,7 +50,7 @@ tests.add('snapshot-rpc', 'InstallSnapshot RPC: a lagging server catches up from
     await create(withThird, 'd');
     for (const entry of [a, b, numbered('1'), numbered('49')]) await expectEntry(cluster, withThird, entry);
 
-    cluster.heal();
+    cluster.connectAll();
     const e = await create(everywhere, 'e');
     for (const entry of [c, e, numbered('1')]) await expectEntry(cluster, everywhere, entry);
   },
@@ -93,7 +93,7 @@ async function catchUpOnLongValues(cluster: Kvraft1Cluster): Promise<void> {
     });
   }
 
-  cluster.heal();
+  cluster.connectAll();
   await cluster.write(everywhere, 'long c', 'C');
   await expectEntry(cluster, everywhere, { key: 'long b', value: 'B', version: 1 });
 }

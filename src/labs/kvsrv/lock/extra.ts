@@ -32,7 +32,7 @@ tests.add('lock-lost-replies', 'lock: acquiring and releasing work when replies 
     const isEnough = (turn: number) => turn >= TURNS && (turn >= TURNS_MAX || cluster.uses.completed >= USES_MIN);
     for (let turn = 0; !isEnough(turn); turn++) {
       const { node } = clients[turn % CLIENTS]!;
-      const letHear = cluster.drop({ from: cluster.server, to: node }).stop;
+      const letHear = cluster.cut({ from: cluster.server, to: node }).stop;
       await cluster.sleep(cluster.random.between(...DEAF_MS));
       letHear();
       await cluster.sleep(cluster.random.between(...PAUSE_MS));

@@ -32,7 +32,7 @@ tests.add('lost-replies', 'a put whose reply is lost returns ErrMaybe, and is ex
   async run({ cluster }) {
     const [clerk, other] = [cluster.clerk(), cluster.clerk()];
     for (let round = 0; round < ROUNDS; round++) {
-      const letAnswer = cluster.drop({ from: cluster.server, to: clerk.node }).stop;
+      const letAnswer = cluster.cut({ from: cluster.server, to: clerk.node }).stop;
       const mine: Put = ['k', `mine ${round}`, 2 * round];
       const put = clerk.put(...mine);
       await cluster.sleep(ARRIVAL_MS);

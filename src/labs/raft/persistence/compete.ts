@@ -13,10 +13,10 @@ type Spread = (cluster: RaftCluster, s3: SimNode, command: string) => Promise<vo
  * @see Ongaro & Ousterhout 2014, §5.4.2, Figure 8
  */
 export async function compete(cluster: RaftCluster, spread: Spread, entries = 1): Promise<boolean> {
-  await cluster.agree();
+  await cluster.checkAgreement();
 
   // (a) S1 leads, and replicates an entry to S2 only.
-  const s1 = await cluster.leader();
+  const s1 = await cluster.checkOneLeader();
   const s2 = cluster.next(s1);
   cluster.partitionAllBut([s1, s2]);
   const command = cluster.freshCommand();
@@ -28,7 +28,7 @@ export async function compete(cluster: RaftCluster, spread: Spread, entries = 1)
   // (b) Without them S5 is elected, and takes another entry for the same index, which nobody else gets.
   const rest = cluster.others(s1, s2);
   cluster.partitionAllBut(rest);
-  const s5 = await cluster.leader();
+  const s5 = await cluster.checkOneLeader();
   const [s3, s4] = rest.filter((server) => server !== s5) as [SimNode, SimNode];
   cluster.partitionAllBut([s5]);
   const newer = await cluster.submit(s5);
@@ -42,14 +42,14 @@ export async function compete(cluster: RaftCluster, spread: Spread, entries = 1)
   // (d) Without them S5 has the latest log. It overwrites the older entry, which must not have been applied. Leaders
   // that begin with an entry of their own end the competition earlier, also rightly.
   cluster.partitionAllBut([s3, s4, s5]);
-  await cluster.agree(entries > 1 ? PATIENTLY : {});
+  await cluster.checkAgreement(entries > 1 ? PATIENTLY : {});
 
-  cluster.heal([s1, s2]);
+  cluster.connect(s1, s2);
   return true;
 }
 
 /** Ends a round early. The next agreement needs a majority. */
 function giveUp(cluster: RaftCluster): false {
-  cluster.heal();
+  cluster.connectAll();
   return false;
 }

@@ -97,7 +97,7 @@ export class RaftRun {
     await expectLeader(cluster, PATIENTLY);
     if (this.#features.hasCommands) {
       this.submit(await cluster.currentLeader(), count - 1);
-      await cluster.agree(PATIENTLY);
+      await cluster.checkAgreement(PATIENTLY);
     }
     return cluster.currentLeader();
   }
@@ -110,7 +110,7 @@ export class RaftRun {
     await expectLeader(cluster, PATIENTLY);
     if (!this.#features.hasCommands) return;
     await expectCaughtUp(cluster);
-    await cluster.agree(PATIENTLY);
+    await cluster.checkAgreement(PATIENTLY);
   }
 
   /** Ends all faults, and expects all servers to agree. */
@@ -132,7 +132,7 @@ export class RaftRun {
   #repair(): void {
     const { cluster } = this;
     // A partition also ends the muting of servers.
-    cluster.heal();
+    cluster.connectAll();
     repair(cluster, [cluster]);
     if (cluster.world.network.interceptor.isActive) cluster.release();
   }

@@ -40,8 +40,8 @@ export function situationRun(features: Features, situation: Situation): ShortRun
     };
     stages.begin(`${servers} servers start`);
     if (!beginsAtBoot) {
-      await cluster.leader(PATIENCE);
-      if (features.hasCommands) await cluster.agree(PATIENTLY);
+      await cluster.checkOneLeader(PATIENCE);
+      if (features.hasCommands) await cluster.checkAgreement(PATIENTLY);
     }
     await play(cluster, stages, features);
   });

@@ -53,17 +53,17 @@ tests.add('snapshot-all-crash', 'crash and restart all servers', {
     crashes: 3 * SNAPSHOT_ALL_CRASH_ROUNDS,
   },
   async run({ cluster }) {
-    await cluster.agree();
+    await cluster.checkAgreement();
     for (let round = 0; round < SNAPSHOT_ALL_CRASH_ROUNDS; round++) {
       // These may be enough for a snapshot.
       const commands = cluster.random.int(SNAPSHOT_INTERVAL / 2, (3 * SNAPSHOT_INTERVAL) / 2 - 1);
-      for (let i = 0; i < commands; i++) await cluster.agree();
-      const before = await cluster.agree();
+      for (let i = 0; i < commands; i++) await cluster.checkAgreement();
+      const before = await cluster.checkAgreement();
       expectSmallStates(cluster);
 
       cluster.crashAll();
       cluster.restartAll();
-      const after = await cluster.agree();
+      const after = await cluster.checkAgreement();
       if (after <= before) {
         cluster.fail(leaderCompleteness, { kind: 'wrong-index', index: after, wanted: before + 1, orLater: true });
       }
@@ -76,13 +76,13 @@ tests.add('snapshot-init', 'snapshot initialization after crash: the snapshot su
   isUnreliable: true,
   minimum: { commits: SNAPSHOT_INTERVAL + 4, crashes: 6 },
   async run({ cluster }) {
-    for (let i = 0; i < SNAPSHOT_INTERVAL + 2; i++) await cluster.agree();
+    for (let i = 0; i < SNAPSHOT_INTERVAL + 2; i++) await cluster.checkAgreement();
     cluster.crashAll();
     cluster.restartAll();
     // With this one the servers persist what they have read from the snapshot's side of the disk.
-    await cluster.agree();
+    await cluster.checkAgreement();
     cluster.crashAll();
     cluster.restartAll();
-    await cluster.agree();
+    await cluster.checkAgreement();
   },
 });

@@ -19,7 +19,7 @@ tests.add('overtaken-by-snapshot', 'requests at a deposed leader return when a s
     const { leader, others } = await cutOffLeader(cluster);
     const waiting = cluster.submitManyAt(leader, SUBMISSIONS);
     for (let sum = 0; sum < SUMS; sum++) await cluster.submit('inc', others);
-    cluster.heal();
+    cluster.connectAll();
     await cluster.outcomesOf(waiting);
     await cluster.expectCount(SUMS + 1);
   },

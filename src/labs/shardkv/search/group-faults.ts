@@ -16,15 +16,15 @@ export const RESTARTS: Readonly<Record<string, SearchFault>> = {
 /** Other faults that hit a group as a party of a migration. Their user restarts the crashed servers. */
 export const GROUP_FAULTS: Readonly<Record<string, SearchFault>> = {
   'slow group': ({ group, random }) => group && slowDown(group, random.pick([15, 60, SLOW_MS])),
-  'group deaf': ({ cluster, node, peers, outsiders }) => cluster.drop({ from: outsiders, to: [node, ...peers] }).stop,
-  'group mute': ({ cluster, node, peers, outsiders }) => cluster.drop({ from: [node, ...peers], to: outsiders }).stop,
+  'group deaf': ({ cluster, node, peers, outsiders }) => cluster.cut({ from: outsiders, to: [node, ...peers] }).stop,
+  'group mute': ({ cluster, node, peers, outsiders }) => cluster.cut({ from: [node, ...peers], to: outsiders }).stop,
   'groups apart'({ cluster, random, node, peers, trigger }) {
     const others = cluster.world.nodes.filter((each) => each === trigger?.rpc?.from || each === trigger?.rpc?.to);
     const own = [node, ...peers];
     const strangers = others.filter((each) => !own.includes(each));
     return random.chance(0.5)
-      ? cluster.drop({ from: own, to: strangers }).stop
-      : cluster.drop({ from: strangers, to: own }).stop;
+      ? cluster.cut({ from: own, to: strangers }).stop
+      : cluster.cut({ from: strangers, to: own }).stop;
   },
   'follower down'({ group, random }) {
     group?.crash(random.pick(followersOf(group)));

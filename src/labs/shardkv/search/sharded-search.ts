@@ -252,7 +252,7 @@ export class ShardedSearch<Clerk extends Reader> {
     group.crash(leader);
     group.mute(...others);
     await group.watch.until(() => group.shownLeader !== undefined, CAMPAIGN_MS);
-    group.heal();
+    group.connectAll();
   }
 
   /** A group without traffic may keep entries that nobody commits, so only the owners of the keys are judged. */

@@ -47,7 +47,7 @@ tests.add('static-one-shard-group', 'one shard group', {
     const tester = await ShardTester.withValues(cluster);
     await tester.expectValues();
     const group = cluster.group(FIRST_GID);
-    group.crash(await group.leader());
+    group.crash(await group.checkOneLeader());
     await tester.expectValues();
   },
 });

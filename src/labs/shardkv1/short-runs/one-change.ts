@@ -132,7 +132,7 @@ export function oneChange(run: PointRun, { isPlain, recovers, rivals }: ChangeOp
 /** A new clerk begins a put, and the present configuration is slow to reach it. @returns what lets it go on. */
 async function holdPut(cluster: Shardkv1Cluster, key: string, run: PointRun): Promise<() => Promise<unknown>> {
   const clerk = cluster.clerk();
-  cluster.hold({ kind: 'reply', from: cluster.configServer, to: clerk.node, count: 1 });
+  cluster.holdOnLinks({ kind: 'reply', from: cluster.configServer, to: clerk.node, count: 1 });
   const put = clerk.put(key, 'from a slow clerk', 1);
   run.calls.add(put);
   await cluster.sleep(ARRIVAL_MS / 10);

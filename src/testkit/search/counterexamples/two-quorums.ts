@@ -86,13 +86,13 @@ export class TwoQuorums {
       case 'restart pivot':
         return group.restart(...pivot);
       case 'delay requests':
-        return group.hold({ kind: 'request', from: left.slice(0, 1), to: pivot, count: pivot.length });
+        return group.holdOnLinks({ kind: 'request', from: left.slice(0, 1), to: pivot, count: pivot.length });
       case 'delay replies':
-        return group.hold({ kind: 'reply', from: pivot, to: left.slice(0, 1), count: pivot.length });
+        return group.holdOnLinks({ kind: 'reply', from: pivot, to: left.slice(0, 1), count: pivot.length });
       case 'stall right':
-        return group.hold({ kind: 'request', from: left.slice(0, 1), to: right, count: STALLED_MAX });
+        return group.holdOnLinks({ kind: 'request', from: left.slice(0, 1), to: right, count: STALLED_MAX });
       case 'stall pivot':
-        return group.hold({ kind: 'reply', from: pivot, to: left.slice(0, 1), count: STALLED_MAX });
+        return group.holdOnLinks({ kind: 'reply', from: pivot, to: left.slice(0, 1), count: STALLED_MAX });
       case 'resume right':
         this.#open(this.#first('left'), [...left, ...right], false);
         for (const server of right) group.release(server);

@@ -173,7 +173,7 @@ export class ClientPool<Client extends { readonly node: SimNode }> implements Ob
     const others = this.#options.servers.filter((server) => server !== only);
     const end = this.#during(
       this.#draws.random.between(200, 1_500),
-      this.#cluster.drop({ from: client, to: others }).stop,
+      this.#cluster.cut({ from: client, to: others }).stop,
     );
     const result = await operate();
     end();
@@ -187,8 +187,8 @@ export class ClientPool<Client extends { readonly node: SimNode }> implements Ob
     const { random } = this.#draws;
     const mostMs = random.pick(servers.length > 1 ? [200, 1_000, 60_000, 60_000] : [20, 200, 1_000, 5_000]);
     const repairs = [
-      this.#cluster.drop({ from: servers, to: from }).stop,
-      this.#cluster.drop({ from, to: servers }).stop,
+      this.#cluster.cut({ from: servers, to: from }).stop,
+      this.#cluster.cut({ from, to: servers }).stop,
     ];
     const reconnect = this.#during(random.between(0, mostMs), () => {
       this.#away.delete(from);
