@@ -57,7 +57,17 @@ export class Deployment {
    * @param machine absent for a machine without costs, as for a client that only makes load.
    */
   add(name: string, program: string, options: unknown, place = 0, machine?: Machine): SimNode {
-    const node = this.world.addNode({ name, program, options, ...(machine && { machine }) });
+    return this.#link(this.world.addNode({ name, program, options, ...(machine && { machine }) }), place);
+  }
+
+  addClient(name: string, program: string, options: unknown, place = 0, machine?: Machine): SimNode {
+    return this.#link(
+      this.world.addNode({ name, program, options, isClient: true, ...(machine && { machine }) }),
+      place,
+    );
+  }
+
+  #link(node: SimNode, place: number): SimNode {
     const site = this.siteAt(place);
     this.#sites.set(node, site);
     for (const other of this.world.nodes) {
@@ -87,7 +97,7 @@ export class Deployment {
 
   /** Adds `count` clients, distributed over the sites in turn. */
   addClients(count: number, optionsOf: (client: number) => unknown, name = 'client', program = name): SimNode[] {
-    return Array.from({ length: count }, (_, i) => this.add(`${name} ${i}`, program, optionsOf(i), i));
+    return Array.from({ length: count }, (_, i) => this.addClient(`${name} ${i}`, program, optionsOf(i), i));
   }
 
   /** Sends a request to the client program of a reference system. Undefined when nobody will ever know its effect. */

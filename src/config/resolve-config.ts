@@ -1,6 +1,6 @@
 import { LabsError, orError } from '../base/errors.ts';
 import { suggest } from '../base/suggest.ts';
-import { type Course, ownLabsOf, testsOf } from '../labs/courses/course.ts';
+import { type Course, testsOf } from '../labs/courses/course.ts';
 import { COURSES, findCourse } from '../labs/courses/registry.ts';
 import { partOf } from '../testkit/lab-test/lab-test.ts';
 import { expandParts, findTest, goNamesIn, testsCalled } from './names.ts';
@@ -30,9 +30,11 @@ export interface ResolvedConfig {
  */
 export function resolveConfig(config: Config, course: Course, ofCi?: Course): ResolvedConfig {
   const here = resolveIn(config, course, ofCi);
-  if (errorCount(here) === 0 || ownLabsOf(course).length > 0) return here;
   const own = config.course === undefined ? [course, ...COURSES.toReversed()] : [findCourse(config.course)];
-  const tries = own.map((home) => ({ home, ...resolveIn(config, home) }));
+  // A course that lacks one of these labs cannot be the one that was meant.
+  const homes = own.filter(({ labs }) => labs.length === course.labs.length);
+  if (errorCount(here) === 0 || homes.length === 0) return here;
+  const tries = homes.map((home) => ({ home, ...resolveIn(config, home) }));
   const fitting = tries.find((each) => errorCount(each) === 0);
   if (fitting === undefined) {
     const hits = ({ home, parts }: (typeof tries)[number]) =>

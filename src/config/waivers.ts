@@ -1,8 +1,7 @@
 import { didYouMean } from '../base/suggest.ts';
 import { ALL_LABS, noUncaughtError } from '../contract/all-labs.ts';
-import { CONTRACTS } from '../labs/registry.ts';
-import { contractOf } from '../scenarios/own-lab/record.ts';
-import type { ScenarioFile } from '../testkit/lab-test/user-scenario.ts';
+import type { LabRecord } from '../labs/lab-record.ts';
+import { contractsOf, LABS } from '../labs/registry.ts';
 import type { Problem } from './resolve-config.ts';
 
 /** Code that breaks one of the other rules of all labs leaves no run that could go on. */
@@ -11,9 +10,8 @@ function isWaivable(id: string): boolean {
 }
 
 /** The mistakes in a config's `waive`. */
-export function waiverProblems(waive: readonly string[] = [], labs: readonly ScenarioFile[] = []): Problem[] {
-  const own = labs.flatMap(({ lab }) => (lab ? contractOf(lab) : []));
-  const ids = [...CONTRACTS, ...own].flatMap(({ rules }) => rules.map(({ id }) => id));
+export function waiverProblems(waive: readonly string[] = [], labs: readonly LabRecord[] = LABS): Problem[] {
+  const ids = contractsOf(labs).flatMap(({ rules }) => rules.map(({ id }) => id));
   return waive.flatMap((id, place) => {
     if (ids.includes(id) && isWaivable(id)) return [];
     const message = ids.includes(id)

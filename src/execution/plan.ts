@@ -59,8 +59,8 @@ export function withSeeds(
   return tests.flatMap((test) => Array.from({ length: length(test) }, (_, i) => ({ test, seed: seed + i })));
 }
 
-function usualSeeds({ id, original, isSearch }: LabTest, { parts }: Course): number {
-  if (isSearch) return NAMED_SEARCH_SEEDS;
+function usualSeeds({ id, original, kind }: LabTest, { parts }: Course): number {
+  if (kind === 'search') return NAMED_SEARCH_SEEDS;
   const part = parts.find((each) => each.id === partOf(id));
   return original ? 1 : known(part, `part of ${id}`).seeds;
 }

@@ -16,9 +16,9 @@ export function whereToStart(entry: LabEntry, submission: Submission): string | 
   return stub && startText(stub);
 }
 
-/** The sentence about a lab that is not begun. Our parts have the course's numbers for labs, but a lecturer's parts do not. */
-export function notBegunNote({ id, scenario }: LabTest, lab: LabEntry, start: string): string {
-  return `Lab ${scenario?.lab ? lab.name : `${partOf(id)} (${lab.name})`} is not begun: ${start}.`;
+/** The sentence about a lab that is not begun. Courses call a lab by the number of its part, if that has one. */
+export function notBegunNote({ id }: LabTest, lab: LabEntry, start: string): string {
+  return `Lab ${/^\d/.test(id) ? `${partOf(id)} (${lab.name})` : lab.name} is not begun: ${start}.`;
 }
 
 function startText(stub: Stub): string {
@@ -69,7 +69,7 @@ export function notBegun(
       const begun = new Set(tests.slice(0, position).map(({ id }) => partOf(id)));
       const own = all.filter((plannedRun) => !begun.has(partOf(plannedRun.test.id)));
       const note = notBegunNote(first, entry, startText(stub));
-      return [{ own, id: first.id, lab: entry.name, isOurs: !first.scenario?.lab, note, isPart: ofLab === undefined }];
+      return [{ own, id: first.id, entry, note, isPart: ofLab === undefined }];
     }
     return [];
   });
@@ -81,13 +81,16 @@ export function notBegun(
     plannedRuns: stubs.flatMap(({ own }) => own),
     hasStopped: stubs.some(({ isPart }) => isPart),
     notes: stubs.map(({ note }) => note),
-    next: stubs
-      .slice(0, 1)
-      .flatMap(({ id, lab, isOurs }) => [
-        ...(hasInstructions
-          ? [{ command: ['labs help', lab, ...(isOurs ? year : [])].join(' '), purpose: 'shows the instructions' }]
-          : []),
-        { command: ['labs test', id, ...sameCode].join(' '), purpose: 'runs the first test anyway' },
-      ]),
+    next: stubs.slice(0, 1).flatMap(({ id, entry }) => [
+      ...(hasInstructions
+        ? [
+            {
+              command: ['labs help', entry.name, ...(entry.assignment ? [] : year)].join(' '),
+              purpose: 'shows the instructions',
+            },
+          ]
+        : []),
+      { command: ['labs test', id, ...sameCode].join(' '), purpose: 'runs the first test anyway' },
+    ]),
   };
 }

@@ -6,7 +6,7 @@ import { noteNoEffect, printNotes } from '../base/print-notes.ts';
 import { shownText } from '../base/shown-text.ts';
 import type { LoadedConfig } from '../config/load-config.ts';
 import type { HintLevel } from '../failures/explain/hint-for.ts';
-import { HANDOUT_COURSE, ownLabsOf } from '../labs/courses/course.ts';
+import { entriesOf, HANDOUT_COURSE } from '../labs/courses/course.ts';
 import { handoutsBelow } from '../submission/code-folders.ts';
 import { findSubmission } from '../submission/find-submission.ts';
 import { findLabTree, type LabTree } from '../submission/go/go-target.ts';
@@ -125,7 +125,7 @@ function ownScenarioFiles(workspace: Workspace, labTree: LabTree | undefined, op
 
 /** Tells whether a workspace's folder has no code at any of the usual places. */
 export function lacksCode({ config, submission: { folder, courseId } }: Workspace): boolean {
-  const places = { ...config, labs: [...LAB_ENTRIES, ...ownLabsOf(config.course)] };
+  const places = { ...config, labs: entriesOf(config.course) };
   return config.handout === undefined && courseId === undefined && TYPESCRIPT.find(folder, places) === undefined;
 }
 

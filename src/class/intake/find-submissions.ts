@@ -3,8 +3,7 @@ import { basename, join, resolve } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { orElse } from '../../base/or-else.ts';
 import { fileAt } from '../../submission/file-at.ts';
-import { SIGNS } from '../../submission/find-submission.ts';
-import { signsOf } from '../../submission/typescript/typescript-submission.ts';
+import { signsFor } from '../../submission/find-submission.ts';
 import { DOWNLOAD_OF_CLASSROOM_50 } from '../people/classroom50.ts';
 import { archiveEnding } from './archive/extract-archive.ts';
 import { asSubmission, type FoundSubmission, joinUploads, looksLikeDownload, type Place } from './found-submission.ts';
@@ -14,7 +13,7 @@ import { GRADESCOPE_LIST, platformName, studentsAmong, withKnownAddress } from '
 import { unpackInSandbox } from './read-in-sandbox.ts';
 import type { TakeOptions } from './take-files.ts';
 
-export interface Search extends Pick<TakeOptions, 'sandbox' | 'layout' | 'ownLabs'> {
+export interface Search extends Pick<TakeOptions, 'sandbox' | 'layout' | 'labs'> {
   /** A folder for unpacked downloads. */
   scratch: string;
   /** True if a student of the class goes by this name. */
@@ -156,12 +155,12 @@ function holdsClass(
 }
 
 /** True for a place that is certainly one student's. Canvas and Blackboard make no folders. */
-function isOwned({ path, name, platform }: Place, { isStudent, layout, ownLabs = [] }: Search): boolean {
+function isOwned({ path, name, platform }: Place, { isStudent, layout, labs }: Search): boolean {
   if (isStudent(name) || platform?.platform === 'Moodle') return true;
   if (!statsOf(path)?.isDirectory()) return platform !== undefined;
   return (
     readable(path) === undefined ||
-    [...SIGNS, ...signsOf(ownLabs), ...(layout?.sources ?? [])].some(([file]) => isFile(join(path, file)))
+    [...signsFor(labs), ...(layout?.sources ?? [])].some(([file]) => isFile(join(path, file)))
   );
 }
 

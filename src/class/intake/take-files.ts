@@ -5,9 +5,8 @@ import { LabsError } from '../../base/errors.ts';
 import { machineTrouble } from '../../base/machine-trouble.ts';
 import { realPath } from '../../base/paths.ts';
 import type { Sandbox } from '../../sandbox/sandbox.ts';
-import { SIGNS } from '../../submission/find-submission.ts';
+import { signsFor } from '../../submission/find-submission.ts';
 import type { Sign } from '../../submission/submission.ts';
-import { signsOf } from '../../submission/typescript/typescript-submission.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
 import { archiveEnding } from './archive/extract-archive.ts';
@@ -19,8 +18,8 @@ import { inOrder, storeFiles, unreadable } from './submission-files.ts';
 export interface TakeOptions {
   /** Lab → its module, as the course's config names it. */
   entries: Readonly<Record<string, string>>;
-  /** A lecturer's labs, whose modules also show where the code is. */
-  ownLabs?: readonly LabEntry[] | undefined;
+  /** The course's labs, whose modules show where the code is. Absent: ours. */
+  labs?: readonly LabEntry[] | undefined;
   /** The folder for the files. Each submission gets a subfolder named after its digest. */
   codeFolder: string;
   /** The sandbox in which submissions are read. */
@@ -50,7 +49,7 @@ export type TakenFiles =
 /** Reads a submission in the sandbox, and keeps a copy of its code. */
 export async function takeFiles(
   found: FoundSubmission,
-  { codeFolder, entries, ownLabs = [], sandbox, layout, before = [] }: TakeOptions,
+  { codeFolder, entries, labs, sandbox, layout, before = [] }: TakeOptions,
   scratch: string,
 ): Promise<TakenFiles> {
   const { uploads, problem, platform, clone, isFromGitHub, isFromPossibleDownload } = found;
@@ -67,7 +66,7 @@ export async function takeFiles(
       layout,
       clone,
       isFromGitHub,
-      signs: [...SIGNS, ...signsOf(ownLabs), ...configured],
+      signs: [...signsFor(labs), ...configured],
       hasCanvasNumbers: platform === 'Canvas' && place === joined,
     };
     const read = await readInSandbox(upload, sandbox);

@@ -14,14 +14,12 @@ import { IGNORED_FOLDERS, readSubmission, TOLD_MAX } from '../../class/intake/su
 import { takeFiles } from '../../class/intake/take-files.ts';
 import { findIsolation } from '../../execution/isolation.ts';
 import { unbuiltRun } from '../../execution/unbuilt-run.ts';
-import { ownLabsOf } from '../../labs/courses/course.ts';
+import { entriesOf } from '../../labs/courses/course.ts';
 import type { Workspace } from '../../plan/workspace.ts';
 import type { ReportDocument } from '../../report/document.ts';
 import { handoutsBelow } from '../../submission/code-folders.ts';
-import { SIGNS } from '../../submission/find-submission.ts';
+import { signsFor } from '../../submission/find-submission.ts';
 import { folderTree } from '../../submission/folder-tree.ts';
-import { LAB_ENTRIES } from '../../submission/lab-entries.ts';
-import { signsOf } from '../../submission/typescript/typescript-submission.ts';
 import { type HandIn, reviewItemOf } from '../../verdict/hand-in.ts';
 import { ruled } from '../../verdict/ruling.ts';
 import type { FinishedRun } from '../../verdict/run-result.ts';
@@ -54,10 +52,10 @@ export async function findCode({
 }: Workspace): Promise<FoundCode> {
   const layout = handout === undefined || realPath(handout.folder) === folder ? undefined : readHandout(handout).layout;
   const has = (file: string) => existsSync(join(folder, file));
-  const ownLabs = ownLabsOf(course);
-  const usual = [...[...SIGNS, ...signsOf(ownLabs)].map(([file]) => file), ...Object.values(entries)].filter(has);
-  const labs = handout === undefined ? [...LAB_ENTRIES, ...ownLabs] : [];
-  const stubsAt = (code: string) => new Map(labs.map((lab) => [lab.name, stubsIn(code, [lab], entries)]));
+  const labs = entriesOf(course);
+  const usual = [...signsFor(labs).map(([file]) => file), ...Object.values(entries)].filter(has);
+  const withStubs = handout === undefined ? labs : [];
+  const stubsAt = (code: string) => new Map(withStubs.map((lab) => [lab.name, stubsIn(code, [lab], entries)]));
   // Loose Go files may come with their go.mod.
   if (layout === undefined && usual.some((file) => file !== 'go.mod')) {
     const handouts = handoutsBelow(folder).map((path) => relative(folder, path) || '.');
@@ -68,7 +66,7 @@ export async function findCode({
   }
   const codeFolder = temporaryFolder('labs-code-');
   const { sandbox } = findIsolation({ limits, isStrict: false }).isolation;
-  const taken = await takeFiles(submissionAt(folder), { entries, ownLabs, codeFolder, sandbox, layout }, codeFolder);
+  const taken = await takeFiles(submissionAt(folder), { entries, labs, codeFolder, sandbox, layout }, codeFolder);
   if ('digest' in taken) {
     const copy = join(codeFolder, taken.digest);
     return { ...foundCode(copy, folder), withReview: reviewBy(taken, stubsAt(copy)) };

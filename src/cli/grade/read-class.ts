@@ -22,7 +22,7 @@ import { labsOfSpec, openUnits, unitsOf } from '../../class/record/units.ts';
 import { idsByPseudonym } from '../../class/run/private-names.ts';
 import type { RunFolder } from '../../class/run/run-folder.ts';
 import { glanceAtTests, listTests } from '../../config/handout/list-tests.ts';
-import { type Course, ownLabsOf } from '../../labs/courses/course.ts';
+import { type Course, entriesOf } from '../../labs/courses/course.ts';
 import { labTreeOf } from '../../plan/workspace.ts';
 import { containsLab, folderOf, type LabTree } from '../../submission/go/go-target.ts';
 import { misfitOf } from '../../submission/go/signatures/misfit.ts';
@@ -44,7 +44,7 @@ export async function readClass(plan: GradePlan, source: Submissions): Promise<C
     ...source.intake,
     policy: plan.spec.latePolicy,
     entries: plan.spec.entries,
-    ownLabs: ownLabsOf(courseOfSpec(plan.spec)),
+    labs: entriesOf(courseOfSpec(plan.spec)),
     codeFolder,
     layout: handout?.layout,
     jobs: plan.workers.jobs,

@@ -11,8 +11,8 @@ import { requiredPoints } from '../../config/resolve-config.ts';
  */
 export function rulesNotes(spec: GradeSpec, config: string | undefined): string[] {
   const course = courseOfSpec(spec);
-  const scenarios = course.tests.flatMap(({ id, points, scenario }) =>
-    scenario && !scenario.lab
+  const scenarios = course.tests.flatMap(({ kind, id, points, scenario }) =>
+    kind === 'scenario'
       ? `the scenario ${id} (${scenario.at.file}${scenario.isHidden ? ', hidden' : ''}) is worth ${inPoints(points)}`
       : [],
   );

@@ -14,7 +14,7 @@ import { courseOfSpec, type GradeSpec } from '../../class/record/grade-spec.ts';
 import { solutionError } from '../../class/trials/solution-error.ts';
 import { passesAll, runSolution, type SolutionTrial, solutionUnits } from '../../class/trials/solution-trial.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
-import { ownLabsOf } from '../../labs/courses/course.ts';
+import { entriesOf } from '../../labs/courses/course.ts';
 import type { Sandbox } from '../../sandbox/sandbox.ts';
 import { PrivateFolder } from '../../submission/private-folder.ts';
 import { terminalSpinner } from '../spinner.ts';
@@ -64,7 +64,7 @@ async function tryIn(codeFolder: string, path: string, setting: TrialSetting): P
   const { spec, handout, sandbox } = setting;
   const taken = await takeFiles(
     submissionAt(path),
-    { entries: spec.entries, ownLabs: ownLabsOf(courseOfSpec(spec)), codeFolder, sandbox, layout: handout?.layout },
+    { entries: spec.entries, labs: entriesOf(courseOfSpec(spec)), codeFolder, sandbox, layout: handout?.layout },
     codeFolder,
   );
   if (!('digest' in taken)) {

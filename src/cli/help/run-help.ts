@@ -12,7 +12,7 @@ import { textWidth } from '../../base/text-width.ts';
 import { wrapText } from '../../base/wrap-text.ts';
 import type { LoadedConfig, LoadedScenarios } from '../../config/load-config.ts';
 import { partsCalled } from '../../config/names.ts';
-import { type Course, ownLabsOf, testsOf } from '../../labs/courses/course.ts';
+import { type Course, testsOf } from '../../labs/courses/course.ts';
 import { findCourse, UNNAMED_COURSE } from '../../labs/courses/registry.ts';
 import { openWorkspace } from '../../plan/workspace.ts';
 import { printPaged } from '../print-paged.ts';
@@ -42,8 +42,8 @@ export function runHelp(words: readonly string[], options: { course?: string }, 
     printMentions(topics, phrase);
     return;
   }
-  const isOwn = ownLabsOf(course).some(({ name }) => page.path === `instructions/${name}.md`);
-  if (page.path.startsWith('instructions/') && !isOwn)
+  // A page in a lab's own folder is the same in every year.
+  if (page.path.startsWith('instructions/') && page.folder === undefined)
     printNotes('note', [`these instructions are for ${course.name} in TypeScript`]);
   printPaged(`${pageText(page, topics, Math.min(windowColumns() ?? COLUMNS_MAX, COLUMNS_MAX))}\n`);
   printOthers(others);

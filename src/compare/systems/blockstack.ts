@@ -33,7 +33,7 @@ export function addBlockstack(
   const clients = users.map((seed, i) => {
     const nameServer = known(nameServers[serverOf(i) % sites.length], 'name server').id;
     const atlas = known(atlases[i % sites.length], 'Atlas server').id;
-    return deployment.add(
+    return deployment.addClient(
       seed,
       'client',
       { seed, nameServer, atlas, gaia: gaia.id, blockIntervalMs, confirmations },

@@ -37,7 +37,7 @@ export function addWallet(
 ): SimNode {
   const nearestFirst = peers.map((_, i) => known(peers[(place + i) % peers.length], 'peer').id);
   const options = { peers: nearestFirst, seed, confirmations, pollMs: blockIntervalMs / 4 };
-  return deployment.add(seed, program, options, place);
+  return deployment.addClient(seed, program, options, place);
 }
 
 export const ETHEREUM_BLOCK_INTERVAL_MS = 13_000;

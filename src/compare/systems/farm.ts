@@ -37,7 +37,9 @@ export const farm: System = {
     const servers = machines.map((me, i) => add(`machine ${i}`, 'machine', { me, manager }));
     return {
       servers,
-      clients: coordinators.map((me, i) => add(`client ${i}`, 'client', { me, manager, replicas })),
+      clients: coordinators.map((me, i) =>
+        deployment.addClient(`client ${i}`, 'client', { me, manager, replicas }, 0, RDMA_SERVER),
+      ),
       oneSided: () => ({ operations: fabric.reads + fabric.appends, bytes: fabric.bytes }),
       roles: { primary: () => firstAlive(servers), manager: () => managerNode },
       warmUpMs: 10,

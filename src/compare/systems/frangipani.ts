@@ -30,7 +30,7 @@ export const frangipani: System = {
     return {
       servers: [...lockServers, ...petal],
       clients: Array.from({ length: clients }, (_, i) =>
-        deployment.add(`workstation ${i}`, 'client', { managers, pairs }),
+        deployment.addClient(`workstation ${i}`, 'client', { managers, pairs }),
       ),
       roles: { 'lock-server': () => watch.leaderOf(lockServers), petal: () => known(petal[0], 'server of Petal') },
       warmUpMs: ELECTION_MS,

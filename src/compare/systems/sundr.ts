@@ -19,7 +19,7 @@ export function addUsers(
 ): DeployedLectureSystem {
   const server = deployment.addServer('server', 'server', { isLog });
   const add = (name: string, program: string, options: object, place = 0) =>
-    deployment.add(name, program, { user: name, server: server.id, ...options }, place);
+    deployment.addClient(name, program, { user: name, server: server.id, ...options }, place);
   const clients = users.map(([name, options = {}, program = isLog ? 'strawman' : 'client'], i) =>
     add(name, program, options, i),
   );

@@ -11,6 +11,8 @@ export interface NodeSpec {
   name: string;
   /** The name of the program in the bundle. */
   program: string;
+  /** The part that it plays, such as `backup`. Absent: each program has only one kind of node, which has the program's name. */
+  kind?: string;
   /** Parameters of the program: must survive JSON. */
   options: unknown;
   /** Present for a clerk: a program that makes one request after the other, and serves none. */
@@ -23,6 +25,8 @@ export interface NodeSpec {
 export class SimNode {
   readonly id: number;
   readonly spec: NodeSpec;
+  /** Nodes of one kind serve the same requests. */
+  readonly kind: string;
   readonly disk = new Disk();
   /** Absent where nothing takes time. */
   readonly load: Load | undefined;
@@ -44,6 +48,7 @@ export class SimNode {
   constructor(id: number, spec: NodeSpec, load?: Load) {
     this.id = id;
     this.spec = spec;
+    this.kind = spec.kind ?? spec.program;
     this.load = load;
   }
 

@@ -142,7 +142,7 @@ export class JobFiles implements SharedFolder {
     let process = this.#processes.get(node);
     if (process === undefined) {
       const files = new ProcessFiles(this.#own.system);
-      const folder = this.#folders[node.spec.program === 'coordinator' ? 'coordinatorFolder' : 'workerFolder'];
+      const folder = this.#folders[node.kind === 'coordinator' ? 'coordinatorFolder' : 'workerFolder'];
       // Another process may have removed the folder.
       attempt(() => files.chdir(files.at(`${HAND_OUT}/${folder}`)));
       process = { node, files, reading: new Set(), isWaiting: false };

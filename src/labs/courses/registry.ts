@@ -2,6 +2,7 @@ import { LabsError } from '../../base/errors.ts';
 import { suggest } from '../../base/suggest.ts';
 import { CHALLENGES } from '../glomers/challenges.ts';
 import { typedTestCalled } from '../glomers/typed-test.ts';
+import { LABS } from '../registry.ts';
 import { type Course, defineCourse } from './course.ts';
 import { YEARS } from './years.ts';
 
@@ -29,7 +30,7 @@ export const COURSE_IDS: readonly string[] = [...COURSES.map(({ id }) => id), ..
 
 /** @throws LabsError for a course that is not known. */
 export function findCourse(id: string): Course {
-  if (id === OWN_COURSE) return { id, name: 'a course without labs', parts: [], tests: [], fuzzTests: [] };
+  if (id === OWN_COURSE) return { id, name: 'a course without labs', labs: LABS, parts: [], tests: [], fuzzTests: [] };
   const course = COURSES.find((each) => each.id === (SAME_LABS.get(id)?.labsOf ?? id));
   if (course !== undefined) return course;
   const years = COURSE_IDS.filter((each) => /^\d+$/.test(each));

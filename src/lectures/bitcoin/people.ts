@@ -27,7 +27,7 @@ export function peopleWith(changes: Partial<BitcoinSettings>): LectureSystem {
       const all = [...peers, attacker];
       const clients = NAMES.map((seed, i) => {
         const options = { peers: all.map(({ id }) => id), chain, seed, confirmations: settings.confirmations };
-        return deployment.add(seed, 'lightClient', options, i);
+        return deployment.addClient(seed, 'lightClient', options, i);
       });
       return { servers: peers, clients, warmUpMs: 1_000, chain: { peers: all, people: NAMES } };
     },

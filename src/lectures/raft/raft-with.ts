@@ -45,7 +45,7 @@ export function raftWith({
         servers: names.map((name, me) =>
           deployment.add(name, program, { ...shared, servers: ids, me, log: logs[name] }, me, machine),
         ),
-        clients: numbered('C', clients).map((id, i) => deployment.add(id, 'client', { id, servers: byName }, i)),
+        clients: numbered('C', clients).map((id, i) => deployment.addClient(id, 'client', { id, servers: byName }, i)),
         warmUpMs: 1,
       };
     },

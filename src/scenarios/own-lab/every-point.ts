@@ -12,7 +12,6 @@ import {
 } from '../../testkit/fault-points/small-workload.ts';
 import type { PreparedTest, ShortRuns } from '../../testkit/lab-test/lab-test.ts';
 import { someOf } from '../../testkit/search/draws.ts';
-import { isOfKind } from './cluster.ts';
 import { ruleOf } from './record.ts';
 import { type AddedTest, Workload } from './workload.ts';
 
@@ -117,7 +116,7 @@ function crashOf(end: 'sender' | 'receiver', { faults: { crash = [] } }: AddedTe
   const nodeAt = ({ node, server = node }: Point): SimNode => (end === 'sender' ? node : server);
   return {
     what: end === 'sender' ? 'the sender crashes' : 'the receiver crashes right after its reply',
-    fits: (point) => crash.some((kind) => isOfKind(nodeAt(point), kind)),
+    fits: (point) => crash.includes(nodeAt(point).kind),
     async strike(point, workload, run) {
       const { cluster } = workload;
       cluster.crashAfter(nodeAt(point), end === 'sender' ? 'send' : 'reply', { withinMs: HANDLED_MS });

@@ -1,10 +1,13 @@
 import { known } from '../../base/assert.ts';
+import { groupsOf } from '../../base/group-by.ts';
 import { Contract, type Rule } from '../../contract/contract.ts';
 import { NETWORK } from '../../contract/network.ts';
 import { linearizability } from '../../contract/services.ts';
+import type { LabRecord } from '../../labs/lab-record.ts';
 import type { LabRule } from '../../sdk/lab.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
-import type { DeclaredLab } from '../../testkit/lab-test/user-scenario.ts';
+import type { DeclaredLab, ScenarioFile } from '../../testkit/lab-test/user-scenario.ts';
+import { scriptedTest } from '../scripted-test.ts';
 import type { OUR_RULES } from './definition.ts';
 
 /** The name of the one program that runs every node of a lecturer's lab. */
@@ -20,12 +23,41 @@ const RULES: Record<(typeof OUR_RULES)[number], LabRule<unknown>> = {
   linearizability: { sentence: linearizability.sentence },
 };
 
-export function entryOf({ name, nodes, clerk, stubs }: DeclaredLab): LabEntry {
-  const exports = [...new Set([...Object.values(nodes), ...(clerk ? [clerk] : [])].map(({ make }) => make))];
-  return { name, exports, stubs, programs: { [PROGRAM]: { module: 'lab-node', factory: 'labNodeProgram' } } };
+/** The number of seeds in a part that names none. */
+const USUAL_SEEDS = 3;
+
+/** The record of a lab, with the tests of these files. A test without points is a scenario, and no part of the lab. */
+export function labRecord(lab: DeclaredLab, files: readonly ScenarioFile[] = []): LabRecord {
+  const entry = entryOf(lab);
+  const all = files
+    .flatMap(({ script, scenarios }) => scenarios.map((each) => ({ ...each, script, lab })))
+    .filter(({ points }) => points !== undefined)
+    .map((each) => scriptedTest('declared', each, { entry, property: ruleOf(lab, each.options.rule) }));
+  const parts = Object.entries(lab.parts).map(([id, { title, seeds = USUAL_SEEDS }]) => ({
+    name: `${lab.name}/${id}`,
+    title,
+    seeds,
+  }));
+  return { entries: [entry], contract: contractOf(lab), parts, tests: [{ all }], searches: [] };
 }
 
-export function contractOf(lab: DeclaredLab): Contract {
+/** The records of the labs that these files declare. */
+export function labRecordsIn(files: readonly ScenarioFile[]): LabRecord[] {
+  return groupsOf(files, ({ lab }) => lab?.name).flatMap((own) => (own[0].lab ? labRecord(own[0].lab, own) : []));
+}
+
+export function entryOf({ name, nodes, clerk, stubs }: DeclaredLab): LabEntry {
+  return {
+    name,
+    exports: [...new Set([...Object.values(nodes), ...(clerk ? [clerk] : [])].map(({ make }) => make))],
+    programs: { [PROGRAM]: { module: 'lab-node', factory: 'labNodeProgram' } },
+    stubs,
+    assignment: 'instructions',
+    lacksReference: true,
+  };
+}
+
+function contractOf(lab: DeclaredLab): Contract {
   const contract = new Contract(lab.name, lab.title, [NETWORK]);
   const all: NonNullable<DeclaredLab['rules']> = { ...RULES, ...lab.rules };
   for (const [id, { sentence, kind = 'safety', isMinor, hint }] of Object.entries(all)) {

@@ -14,7 +14,7 @@ import { settingsOf } from '../../config/handout/resolve-handout.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { requiredPoints } from '../../config/resolve-config.ts';
 import { type Course, originalCourse, withPolicy } from '../../labs/courses/course.ts';
-import { isPortOf, type LabTest, partOf, repeatsTest } from '../../testkit/lab-test/lab-test.ts';
+import { isPortOf, type LabTest, type OriginalTest, partOf, repeatsTest } from '../../testkit/lab-test/lab-test.ts';
 import type { MachineName, Original } from '../../testkit/lab-test/original.ts';
 import { policyOf } from '../../testkit/lab-test/policy.ts';
 import { folderWith } from '../glomers/go-module.ts';
@@ -69,11 +69,11 @@ export function withOwnTests(config: LoadedConfig, labTree: LabTree, machine: Ma
     }),
   );
   const ofHandout = withPolicy(originalCourse(originals), policyOf(config));
-  const withPorts = (test: LabTest): LabTest => {
+  const withPorts = (test: OriginalTest): OriginalTest => {
     const ours = labs.find(({ path }) => path === test.entry.goPackage)?.ports ?? [];
     return { ...test, ports: ours.filter((port) => repeatsTest(port, test)), ...(ours[0] && { lab: ours[0].entry }) };
   };
-  const added = { ...ofHandout, tests: ofHandout.tests.map(withPorts) };
+  const added = { ...ofHandout, tests: ofHandout.tests.filter((test) => test.kind === 'original').map(withPorts) };
   if (config.originals === false) return { ...config, course: { ...course, unlisted: added.tests } };
   const misfits = labs.flatMap((lab) => {
     // The tester of MapReduce differs by the year, and ours adapts to it.

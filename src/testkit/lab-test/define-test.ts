@@ -3,7 +3,14 @@ import type { Limits } from '../../harness/simulation/budget.ts';
 import type { World } from '../../harness/world.ts';
 import { DESPITE_LOSSES } from './hangs.ts';
 import type { LabEntry } from './lab-entry.ts';
-import { inCamelCase, type LabTest, type PreparedTest, type ProgressUnder, type TestFacts } from './lab-test.ts';
+import {
+  type BuiltInTest,
+  inCamelCase,
+  type LabTest,
+  type PreparedTest,
+  type ProgressUnder,
+  type TestFacts,
+} from './lab-test.ts';
 import { faultsIn, type Least } from './require-minimum.ts';
 
 /** The part of a scenario that is the same in every lab. */
@@ -31,12 +38,13 @@ export type Untitled<LabScenario> = Omit<TestFacts, 'name' | 'title'> & Scenario
 
 type Named<LabScenario> = Pick<TestFacts, 'name'> & TestDefinition<NoInfer<LabScenario>>;
 
-export function defineTest<LabScenario>(lab: Lab<LabScenario>, definition: Named<LabScenario>): LabTest {
+export function defineTest<LabScenario>(lab: Lab<LabScenario>, definition: Named<LabScenario>): BuiltInTest {
   const { name, title, property, hint, goName, sectionOf, goNameIn, since, holdRuns, withHolds } = definition;
   const { points = 1, isExtra = false, isChallenge = false, isUnreliable = false } = definition;
   const faults = definition.faults ?? faultsIn(definition.minimum);
   const limits = (lab.limits ?? definition.limits) && { ...lab.limits, ...definition.limits };
   return {
+    kind: 'built-in',
     name,
     id: name,
     title,

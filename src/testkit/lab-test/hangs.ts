@@ -71,8 +71,8 @@ export function hangExperiment(
 }
 
 /** The course's tests demand what they wait for. The search, scenarios, jobs and standalone programs allow for their faults themselves. */
-function isStricter({ isExtra, isSearch, scenario, entry }: LabTest, phase: FinalPhase): boolean {
-  const hasOwnLimits = isSearch || scenario !== undefined || entry.isOnOneMachine || entry.standalone !== undefined;
+function isStricter({ kind, isExtra, entry }: LabTest, phase: FinalPhase): boolean {
+  const hasOwnLimits = kind !== 'built-in' || entry.isOnOneMachine || entry.standalone !== undefined;
   return !hasOwnLimits && (isExtra || phase.hasBegun);
 }
 

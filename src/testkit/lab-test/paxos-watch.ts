@@ -24,7 +24,7 @@ export class PaxosWatch implements Observer {
   readonly #promisedRounds = new Set<number>();
 
   onReply({ from, to, args }: Rpc, value: string): void {
-    if (from.spec.program !== to.spec.program || ++this.#replies > REPLIES_MAX) return;
+    if (from.kind !== to.kind || ++this.#replies > REPLIES_MAX) return;
     if (args.length > CHARS_MAX || value.length > CHARS_MAX) return;
     const request = valuesIn(args);
     if (request.lists > 0 || request.numbers.length < 2 || request.numbers.length > NUMBERS_MAX) return;

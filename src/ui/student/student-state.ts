@@ -2,7 +2,6 @@ import { basename, dirname } from 'node:path';
 import { groupBy } from '../../base/group-by.ts';
 import { findReference } from '../../base/reference-path.ts';
 import { showNumber } from '../../base/show-number.ts';
-import { ownLabsOf } from '../../labs/courses/course.ts';
 import type { Problem, Score, SeedView, Status, StudentState, TestView } from '../../pages/student-data.ts';
 import type { PartReport } from '../../report/document.ts';
 import { plannedName } from '../../report/test-name.ts';
@@ -42,7 +41,8 @@ export function studentState(tester: Tester, problems: readonly Problem[]): Stud
     report.parts.flatMap(({ tests }) => tests),
     ({ id }) => id,
   );
-  const hasReference = findReference('labs') !== undefined && ownLabsOf(config.course).length === 0;
+  const hasReference =
+    findReference('labs') !== undefined && !config.course.tests.some(({ entry }) => entry.lacksReference);
   return {
     folder: { name: nameOf(project.folder), course: config.title, language, hasReference },
     parts,

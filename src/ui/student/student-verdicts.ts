@@ -48,7 +48,7 @@ export function studentVerdicts({ grid, building, project }: Tester): Map<string
   const document = documentOf(results.filter(isAwaited), project);
   const causes = causesOf(document);
   // Nor is it in the tally of `labs test`. The bugs that it finds are among the causes.
-  const isTallied = ({ id }: TestReport) => !grid.find(id)?.test.isSearch;
+  const isTallied = ({ id }: TestReport) => grid.find(id)?.test.kind !== 'search';
   return new Map(
     document.parts.map((part) => [part.id, verdictLines([{ ...part, tests: part.tests.filter(isTallied) }], causes)]),
   );

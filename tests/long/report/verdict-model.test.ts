@@ -76,7 +76,7 @@ type Command = typeof COMMANDS extends fc.Arbitrary<infer Value> ? Value : never
 /** Plays a command whose runs end in any order. */
 function play({ rules, machine, seeds, builds, others, events, picks, interruptedAfter }: Command) {
   const handout = originals(HANDOUT_NAMES, machine);
-  const ours = OURS.filter(({ test }) => !test.isSearch);
+  const ours = OURS.filter(({ test }) => test.kind !== 'search');
   const plan = [...ours, ...handout.flatMap(({ test }) => seeds.map((seed) => ({ test, seed })))];
   const tests = [...new Set([...handout, ...ours].map(({ test }) => test))];
   const resultOf = (plannedRun: PlannedRun): Result => {

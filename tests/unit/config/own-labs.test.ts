@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { staffConfig } from '../../../src/cli/grade/staff-config.ts';
 import { withStaffScenarios } from '../../../src/cli/grade/staff-scenarios.ts';
-import { ownLabsOf } from '../../../src/labs/courses/course.ts';
+import { entriesOf } from '../../../src/labs/courses/course.ts';
 import { openConfig } from '../../../src/plan/open-config.ts';
 import { findSubmission } from '../../../src/submission/find-submission.ts';
 import { isHidden } from '../../../src/testkit/lab-test/lab-test.ts';
@@ -68,7 +68,7 @@ test.for([
 });
 
 test('a module is the stub only while all of the lab’s stubs are unchanged', () => {
-  const [entry] = ownLabsOf(open({}, folderWith({ ...PUBLIC_FILES, 'lab/stubs/sum.ts': 'let a;' })).course);
+  const entry = entriesOf(open({}, folderWith({ ...PUBLIC_FILES, 'lab/stubs/sum.ts': 'let a;' })).course).at(-1);
   const isStub = (main, sum) =>
     findSubmission(folderWith({ 'src/tally.ts': main, 'src/sum.ts': sum })).stubOf(entry) !== undefined;
   expect([isStub(`${STUB}// Soon.`, 'let a'), isStub(tally(), 'let a;'), isStub(STUB, 'let b;')]).toEqual([

@@ -121,7 +121,7 @@ describe('in a terminal', () => {
   test('a passing part gets the runs of a pipe, with the ports after the stricter tests', () => {
     const made = madeWith({}, TERMINAL);
     expect(made.toSorted()).toEqual(madeWith({}).toSorted());
-    const lastStricter = OURS.findLast(({ test, seed }) => test.isExtra && !test.isSearch && seed === 1);
+    const lastStricter = OURS.findLast(({ test, seed }) => test.isExtra && test.kind !== 'search' && seed === 1);
     expect(made.indexOf('initial-election 1')).toBeGreaterThan(made.indexOf(nameOf(lastStricter)));
   });
 });

@@ -115,7 +115,7 @@ const COMMANDS = fc
   })
   .map(({ handout, ends, picks }) => {
     // The page has a search of its own, which goes on while it is idle.
-    const plan = [...OURS.filter(({ test }) => !test.isSearch), ...handout];
+    const plan = [...OURS.filter(({ test }) => test.kind !== 'search'), ...handout];
     const runOf = (each) =>
       endOf(each, ...ends[(7 * plan.findIndex(({ test }) => test === each.test) + each.seed) % ends.length]);
     return { plan, runOf, picks };

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { afterAll, describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { TestRunner } from '../../../src/execution/test-runner.ts';
-import { expectModel, isOfKind } from '../../../src/scenarios/own-lab/cluster.ts';
+import { expectModel } from '../../../src/scenarios/own-lab/cluster.ts';
 import { entryOf } from '../../../src/scenarios/own-lab/record.ts';
 import { scenarioTest } from '../../../src/scenarios/with-scenarios.ts';
 import { TypeScriptSubmission } from '../../../src/submission/typescript/typescript-submission.ts';
@@ -176,9 +176,15 @@ test('the added tests pass a solution that polls', async () => {
   expect((await play({ name: 'every-point', change, bug })).failure).toBeNull();
 });
 
-test('the kind of a node does not depend on its name', () => {
-  const node = { id: 1, spec: { name: 'backup 0', options: { peers: { backup: [0], primary: [1] } } } };
-  expect(['backup', 'primary', 'absent'].filter((kind) => isOfKind(node, kind))).toEqual(['primary']);
+test('a record tells the clerks of a lab from its servers', async () => {
+  const { script, scenarios, lab } = await compile(
+    `${LAB}lab.test('agree/mine', async (cluster) => void (await cluster.clerk().propose('x', 'a')));`,
+  );
+  const runner = await runnerOf(lab);
+  runners.set('recorded', runner);
+  const mine = scenarioTest({ ...scenarios.find(({ name }) => name.endsWith('/mine')), script, lab });
+  const { record } = (await runner.run({ test: mine, seed: 1 }, 'record')).observations;
+  expect(record.nodes.map(({ kind }) => kind)).toEqual(['server', 'server', 'server', 'client']);
 });
 
 test('a checker that runs out of steps blames no right result, and omits no allowed one without saying so', () => {

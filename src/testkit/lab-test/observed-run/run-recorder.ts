@@ -315,7 +315,7 @@ export function rounded(ms: number): number {
 }
 
 function kindOfNode({ spec }: SimNode): 'server' | 'client' {
-  return /(clerk|client|wallet)$/i.test(spec.program) ? 'client' : 'server';
+  return spec.isClient ? 'client' : 'server';
 }
 
 function senderKey({ from, fromIncarnation, senderRpcId }: Rpc): string {
