@@ -1,8 +1,9 @@
+import assert from 'node:assert/strict';
 import { findTest } from '../../src/config/names.ts';
 import { leaderElection } from '../../src/contract/raft.ts';
 import { findCourse } from '../../src/labs/courses/registry.ts';
 import { naming } from '../../src/testkit/lab-test/failure.ts';
-import type { LabTest } from '../../src/testkit/lab-test/lab-test.ts';
+import type { OriginalTest } from '../../src/testkit/lab-test/lab-test.ts';
 import type { Original } from '../../src/testkit/lab-test/original.ts';
 import type { RunFailure } from '../../src/testkit/lab-test/test-run.ts';
 import { VERDICTS } from '../../src/verdict/points.ts';
@@ -43,8 +44,9 @@ export function original(facts: Partial<Original> = {}): Original {
 }
 
 /** A test of a handout that is the whole course. With `ports`, it is one of MIT's. */
-export function originalTest(facts: Partial<Original> = {}, more: Partial<LabTest> = {}): LabTest {
-  return { ...PORT, original: original(facts), ...more };
+export function originalTest(facts: Partial<Original> = {}, more: Partial<OriginalTest> = {}): OriginalTest {
+  assert(PORT.kind === 'built-in');
+  return { ...PORT, kind: 'original', original: original(facts), ...more };
 }
 
 /** The status of a run and the rulings on it, in one line for a table: `passed by limit-overruled`. */

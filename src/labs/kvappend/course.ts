@@ -1,4 +1,4 @@
-import { TestList, type Untitled } from '../../testkit/verbs.ts';
+import { type TestDefinition, TestList } from '../../testkit/verbs.ts';
 import type { AppendClerk, KvappendCluster } from './cluster.ts';
 import { memoryIsFreed, oneAtATime } from './contract.ts';
 import { KVAPPEND, type KvappendScenario } from './lab.ts';
@@ -14,7 +14,7 @@ const ROUND_MS = 1_000;
 const OPERATIONS = 40;
 
 /** @param work what so many clients do. */
-function workloadTest(clients: number, work = useOwnKeys): Untitled<KvappendScenario> {
+function workloadTest(clients: number, work = useOwnKeys): TestDefinition<KvappendScenario> {
   return {
     property: oneAtATime,
     isLong: true,
@@ -79,7 +79,7 @@ tests.add('unreliable-one-key', 'concurrent append to same key, unreliable: exac
   ...workloadTest(5, appendToOneKey),
 });
 
-function memoryTest(work: MemoryWork): Untitled<KvappendScenario> {
+function memoryTest(work: MemoryWork): TestDefinition<KvappendScenario> {
   return {
     property: memoryIsFreed,
     isHistoryBeyondCourse: true,

@@ -30,13 +30,10 @@ export interface Lab<LabScenario> {
   prepare(world: World, scenario: LabScenario): PreparedTest;
 }
 
-/** A test without its name. */
-export type TestDefinition<LabScenario> = Omit<TestFacts, 'name'> & Scenario & LabScenario;
-
 /** A test without its name and its title, which is what the tests of a family have in common. */
-export type Untitled<LabScenario> = Omit<TestFacts, 'name' | 'title'> & Scenario & LabScenario;
+export type TestDefinition<LabScenario> = Omit<TestFacts, 'name' | 'title'> & Scenario & LabScenario;
 
-type Named<LabScenario> = Pick<TestFacts, 'name'> & TestDefinition<NoInfer<LabScenario>>;
+type Named<LabScenario> = Pick<TestFacts, 'name' | 'title'> & TestDefinition<NoInfer<LabScenario>>;
 
 export function defineTest<LabScenario>(lab: Lab<LabScenario>, definition: Named<LabScenario>): BuiltInTest {
   const { name, title, property, hint, goName, sectionOf, goNameIn, since, holdRuns, withHolds } = definition;
@@ -91,12 +88,8 @@ export class TestList<LabScenario> {
   }
 
   /** @param name within the part: `backup`. */
-  add(name: string, title: string, own: Untitled<LabScenario>): void;
-  /** Adds a test that brings its title along. */
-  add(name: string, own: TestDefinition<LabScenario>): void;
-  add(name: string, ...rest: [string, Untitled<LabScenario>] | [TestDefinition<LabScenario>]): void {
-    const own = rest.length === 1 ? rest[0] : { ...rest[1], title: rest[0] };
-    const definition = { ...this.#shared, ...own, name: `${this.#part}/${name}` };
+  add(name: string, title: string, own: TestDefinition<LabScenario>): void {
+    const definition = { ...this.#shared, ...own, name: `${this.#part}/${name}`, title };
     const goName = definition.goName?.replace('<name>', inCamelCase(name));
     this.all.push(defineTest(this.#lab, { ...definition, ...(goName !== undefined && { goName }) }));
   }

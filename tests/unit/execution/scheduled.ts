@@ -50,7 +50,7 @@ export function originals(names = COURSE_NAMES, machine: MachineName = 'native')
     const original = { id, name, package: 'src/raft1', digest: '', ...(machine === 'native' && { machine }) };
     const test = { ...OF_EVERY_ORIGINAL, id, name: id, title: name, courseName: name, entry, original };
     const ports = course.tests.filter(({ courseName }) => courseName === name);
-    return { test: { ...test, ports, lab }, seed: 1 };
+    return { test: { ...test, kind: 'original', ports, lab }, seed: 1 };
   });
 }
 

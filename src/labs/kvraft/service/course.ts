@@ -19,13 +19,13 @@ import { SPEED_TEST } from '../speed-test.ts';
 /** The course's tests of the key/value service, in its order. */
 export const tests = new TestList(KVRAFT, 'kvraft/service', { goName: 'Test<name><part>' });
 
-tests.add('basic', genericTest({ clients: 1 }));
+tests.add('basic', 'one client', genericTest({ clients: 1 }));
 
-tests.add('speed', SPEED_TEST);
+tests.add('speed', 'ops complete fast enough: no operation waits for a heartbeat', SPEED_TEST);
 
-tests.add('concurrent', genericTest({}));
+tests.add('concurrent', 'many clients', genericTest({}));
 
-tests.add('unreliable', genericTest({ isUnreliable: true }));
+tests.add('unreliable', 'unreliable net, many clients', genericTest({ isUnreliable: true }));
 
 const CLIENTS = 5;
 const APPENDS = 10;
@@ -97,32 +97,40 @@ function expectWaiting(cluster: KvCluster, writer: KvClerk, reader: KvClerk): vo
   cluster.fail(rule, { kind: 'returned-without-majority', ...lastCall(cluster, done) });
 }
 
-tests.add('many-partitions-one-client', genericTest({ clients: 1, partitions: true }));
+tests.add('many-partitions-one-client', 'partitions, one client', genericTest({ clients: 1, partitions: true }));
 
-tests.add('many-partitions-many-clients', genericTest({ partitions: true }));
+tests.add('many-partitions-many-clients', 'partitions, many clients', genericTest({ partitions: true }));
 
-tests.add('persist-one-client', genericTest({ clients: 1, restarts: true }));
+tests.add('persist-one-client', 'restarts, one client', genericTest({ clients: 1, restarts: true }));
 
-tests.add('persist-concurrent', genericTest({ restarts: true }));
+tests.add('persist-concurrent', 'restarts, many clients', genericTest({ restarts: true }));
 
-tests.add('persist-concurrent-unreliable', genericTest({ isUnreliable: true, restarts: true }));
+tests.add(
+  'persist-concurrent-unreliable',
+  'unreliable net, restarts, many clients',
+  genericTest({ isUnreliable: true, restarts: true }),
+);
 
-tests.add('persist-partition', genericTest({ restarts: true, partitions: true }));
+tests.add('persist-partition', 'restarts, partitions, many clients', genericTest({ restarts: true, partitions: true }));
 
-tests.add('persist-partition-unreliable', {
+tests.add('persist-partition-unreliable', 'unreliable net, restarts, partitions, many clients', {
   holdRuns: 1,
   ...genericTest({ isUnreliable: true, restarts: true, partitions: true }),
 });
 
-tests.add('persist-partition-unreliable-linearizable', {
-  points: 2,
-  ...genericTest({
-    clients: 15,
-    servers: 7,
-    isUnreliable: true,
-    restarts: true,
-    partitions: true,
-    hasRandomKeys: true,
-    burst: { operations: 15, everyMs: 400 },
-  }),
-});
+tests.add(
+  'persist-partition-unreliable-linearizable',
+  'unreliable net, restarts, partitions, random keys, many clients',
+  {
+    points: 2,
+    ...genericTest({
+      clients: 15,
+      servers: 7,
+      isUnreliable: true,
+      restarts: true,
+      partitions: true,
+      hasRandomKeys: true,
+      burst: { operations: 15, everyMs: 400 },
+    }),
+  },
+);

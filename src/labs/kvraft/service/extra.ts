@@ -200,33 +200,39 @@ const NEW_LEADER_ROUNDS = 3;
 /** The entry reaches the followers in this time, and they do not miss their leader yet. */
 const REPLICATION_MS = 150;
 
-tests.add('retry-at-new-leader', {
-  title: 'a request that the old leader replicated runs once, even if retried at the new leader',
-  property: exactlyOnce,
-  minimum: { operations: 2 * NEW_LEADER_ROUNDS + 1, faults: { cut: 2 * NEW_LEADER_ROUNDS, crash: NEW_LEADER_ROUNDS } },
-  async run({ cluster }) {
-    const clerk = cluster.clerk();
-    let value = 'x start y';
-    await cluster.soon(clerk.put('k', value));
-    for (let round = 0; round < NEW_LEADER_ROUNDS; round++) {
-      const leader = await cluster.checkOneLeader();
-      const followers = cluster.others(leader);
+tests.add(
+  'retry-at-new-leader',
+  'a request that the old leader replicated runs once, even if retried at the new leader',
+  {
+    property: exactlyOnce,
+    minimum: {
+      operations: 2 * NEW_LEADER_ROUNDS + 1,
+      faults: { cut: 2 * NEW_LEADER_ROUNDS, crash: NEW_LEADER_ROUNDS },
+    },
+    async run({ cluster }) {
+      const clerk = cluster.clerk();
+      let value = 'x start y';
+      await cluster.soon(clerk.put('k', value));
+      for (let round = 0; round < NEW_LEADER_ROUNDS; round++) {
+        const leader = await cluster.checkOneLeader();
+        const followers = cluster.others(leader);
 
-      // The followers get the entry, and their answers are lost: no server knows that the entry could be committed.
-      const letAnswer = cluster.cut({ from: followers, to: leader }).stop;
-      const append = clerk.append('k', `x ${round} y`);
-      await cluster.sleep(REPLICATION_MS);
-      cluster.crash(leader);
-      letAnswer();
+        // The followers get the entry, and their answers are lost: no server knows that the entry could be committed.
+        const letAnswer = cluster.cut({ from: followers, to: leader }).stop;
+        const append = clerk.append('k', `x ${round} y`);
+        await cluster.sleep(REPLICATION_MS);
+        cluster.crash(leader);
+        letAnswer();
 
-      // The clerk's retry puts the append into the log a second time, and then both entries are committed.
-      await cluster.soon(append);
-      value += `x ${round} y`;
-      await cluster.expectValue(clerk, 'k', value);
-      cluster.restart(leader);
-    }
+        // The clerk's retry puts the append into the log a second time, and then both entries are committed.
+        await cluster.soon(append);
+        value += `x ${round} y`;
+        await cluster.expectValue(clerk, 'k', value);
+        cluster.restart(leader);
+      }
+    },
   },
-});
+);
 
 const LATE_RETRY_OTHERS = 12;
 const PAUSE_MS = 1_500;
@@ -378,6 +384,7 @@ async function expectText(
 
 tests.add(
   'swarm',
+  'small workloads with a fault at every point, and random faults',
   serviceSwarm({
     group: KvCluster,
     operations: APPENDS,

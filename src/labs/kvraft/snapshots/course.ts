@@ -93,37 +93,47 @@ tests.add('snapshot-size', 'snapshot size is reasonable', {
   },
 });
 
-tests.add('speed', SPEED_TEST);
+tests.add('speed', 'ops complete fast enough: no operation waits for a heartbeat', SPEED_TEST);
 
 function withSnapshots(options: GenericTestOptions): TestDefinition<KvScenario> {
   return genericTest({ ...options, maxRaftState });
 }
 
-tests.add('snapshot-recover', withSnapshots({ clients: 1, restarts: true }));
+tests.add('snapshot-recover', 'restarts, snapshots, one client', withSnapshots({ clients: 1, restarts: true }));
 
 tests.add(
   'snapshot-recover-many-clients',
+  'restarts, snapshots, many clients',
   withSnapshots({ clients: 20, restarts: true, burst: { operations: 20, everyMs: 500 } }),
 );
 
-tests.add('snapshot-unreliable', withSnapshots({ isUnreliable: true }));
+tests.add('snapshot-unreliable', 'unreliable net, snapshots, many clients', withSnapshots({ isUnreliable: true }));
 
-tests.add('snapshot-unreliable-recover', withSnapshots({ isUnreliable: true, restarts: true }));
+tests.add(
+  'snapshot-unreliable-recover',
+  'unreliable net, restarts, snapshots, many clients',
+  withSnapshots({ isUnreliable: true, restarts: true }),
+);
 
 tests.add(
   'snapshot-unreliable-recover-concurrent-partition',
+  'unreliable net, restarts, partitions, snapshots, many clients',
   withSnapshots({ isUnreliable: true, restarts: true, partitions: true }),
 );
 
-tests.add('snapshot-unreliable-recover-concurrent-partition-linearizable', {
-  points: 2,
-  ...withSnapshots({
-    clients: 15,
-    servers: 7,
-    isUnreliable: true,
-    restarts: true,
-    partitions: true,
-    hasRandomKeys: true,
-    burst: { operations: 15, everyMs: 400 },
-  }),
-});
+tests.add(
+  'snapshot-unreliable-recover-concurrent-partition-linearizable',
+  'unreliable net, restarts, partitions, snapshots, random keys, many clients',
+  {
+    points: 2,
+    ...withSnapshots({
+      clients: 15,
+      servers: 7,
+      isUnreliable: true,
+      restarts: true,
+      partitions: true,
+      hasRandomKeys: true,
+      burst: { operations: 15, everyMs: 400 },
+    }),
+  },
+);

@@ -77,29 +77,32 @@ tests.add('retry-after-install', 'a new leader detects a duplicate request known
   },
 });
 
-tests.add('request-overtaken-by-snapshot', {
-  title: 'a deposed leader’s pending request runs once when a snapshot replaces its log entry',
-  property: exactlyOnce,
-  minimum: { operations: 48, faults: { partition: 2, mute: 1 } },
-  async run({ cluster }) {
-    const clerk = cluster.clerk();
-    await cluster.soon(clerk.put('k', 'x start y'));
-    const { leader, others } = await cutOffLeader(cluster);
-    cluster.limit(clerk, [leader]);
-    const append = clerk.append('k', 'x once y');
-    await untilStored(cluster, leader);
-    await fillLog(cluster, cluster.clerk(others));
+tests.add(
+  'request-overtaken-by-snapshot',
+  'a deposed leader’s pending request runs once when a snapshot replaces its log entry',
+  {
+    property: exactlyOnce,
+    minimum: { operations: 48, faults: { partition: 2, mute: 1 } },
+    async run({ cluster }) {
+      const clerk = cluster.clerk();
+      await cluster.soon(clerk.put('k', 'x start y'));
+      const { leader, others } = await cutOffLeader(cluster);
+      cluster.limit(clerk, [leader]);
+      const append = clerk.append('k', 'x once y');
+      await untilStored(cluster, leader);
+      await fillLog(cluster, cluster.clerk(others));
 
-    // The old leader never sees what was committed at the index of its own entry.
-    cluster.connectAll();
-    await cluster.untilSnapshot(progress, leader);
-    cluster.limit(clerk, cluster.servers);
-    await cluster.soon(append);
-    await cluster.expectValue(clerk, 'k', 'x start yx once y');
+      // The old leader never sees what was committed at the index of its own entry.
+      cluster.connectAll();
+      await cluster.untilSnapshot(progress, leader);
+      cluster.limit(clerk, cluster.servers);
+      await cluster.soon(append);
+      await cluster.expectValue(clerk, 'k', 'x start yx once y');
+    },
   },
-});
+);
 
-tests.add('restarts-under-load', {
+tests.add('restarts-under-load', 'unreliable net, servers restart under load, snapshots, many clients', {
   holdRuns: 1,
   ...genericTest({ isUnreliable: true, restartsUnderLoad: true, keepsClerks: true, maxRaftState: 1000 }),
 });
@@ -120,5 +123,6 @@ tests.add('odd-texts-in-snapshots', 'any string survives a snapshot, as a key an
 
 tests.add(
   'swarm',
+  'small workloads with a fault at every point, and random faults',
   serviceSwarm({ group: KvCluster, operations: APPENDS, search: KVRAFT_SEARCHES[1], takesSnapshots: true }),
 );

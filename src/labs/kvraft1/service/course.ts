@@ -10,13 +10,13 @@ import { SPEED_TEST } from '../speed-test.ts';
 /** The course's tests of the key/value service, in its order. */
 export const tests = new TestList(KVRAFT1_COURSE, 'kvraft1/service', { goName: 'Test<name><part>' });
 
-tests.add('basic', genericTest({ clients: 1 }));
+tests.add('basic', 'one client', genericTest({ clients: 1 }));
 
-tests.add('speed', SPEED_TEST);
+tests.add('speed', 'ops complete fast enough: no operation waits for a heartbeat', SPEED_TEST);
 
-tests.add('concurrent', genericTest({}));
+tests.add('concurrent', 'many clients', genericTest({}));
 
-tests.add('unreliable', genericTest({ isUnreliable: true }));
+tests.add('unreliable', 'unreliable net, many clients', genericTest({ isUnreliable: true }));
 
 const SILENCE_MS = 1_000;
 
@@ -59,21 +59,33 @@ tests.add('one-partition', 'progress in majority, no progress in minority, compl
   },
 });
 
-tests.add('many-partitions-one-client', genericTest({ clients: 1, partitions: true }));
+tests.add('many-partitions-one-client', 'partitions, one client', genericTest({ clients: 1, partitions: true }));
 
-tests.add('many-partitions-many-clients', genericTest({ partitions: true }));
+tests.add('many-partitions-many-clients', 'partitions, many clients', genericTest({ partitions: true }));
 
-tests.add('persist-one-client', genericTest({ clients: 1, crashes: true }));
+tests.add('persist-one-client', 'restarts, one client', genericTest({ clients: 1, crashes: true }));
 
-tests.add('persist-concurrent', genericTest({ crashes: true }));
+tests.add('persist-concurrent', 'restarts, many clients', genericTest({ crashes: true }));
 
-tests.add('persist-concurrent-unreliable', genericTest({ isUnreliable: true, crashes: true }));
+tests.add(
+  'persist-concurrent-unreliable',
+  'unreliable net, restarts, many clients',
+  genericTest({ isUnreliable: true, crashes: true }),
+);
 
-tests.add('persist-partition', genericTest({ crashes: true, partitions: true }));
+tests.add('persist-partition', 'restarts, partitions, many clients', genericTest({ crashes: true, partitions: true }));
 
-tests.add('persist-partition-unreliable', genericTest({ isUnreliable: true, crashes: true, partitions: true }));
+tests.add(
+  'persist-partition-unreliable',
+  'unreliable net, restarts, partitions, many clients',
+  genericTest({ isUnreliable: true, crashes: true, partitions: true }),
+);
 
-tests.add('persist-partition-unreliable-linearizable', {
-  points: 2,
-  ...genericTest({ clients: 15, servers: 7, isUnreliable: true, crashes: true, partitions: true, keys: 100 }),
-});
+tests.add(
+  'persist-partition-unreliable-linearizable',
+  'unreliable net, restarts, partitions, random keys, many clients',
+  {
+    points: 2,
+    ...genericTest({ clients: 15, servers: 7, isUnreliable: true, crashes: true, partitions: true, keys: 100 }),
+  },
+);

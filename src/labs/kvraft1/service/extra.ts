@@ -125,6 +125,7 @@ tests.add('nobody-answers', 'a put waits while all servers are down, and complet
 
 tests.add(
   'swarm',
+  'small workloads with a fault at every point, and random faults',
   serviceSwarm({
     group: Kvraft1Cluster,
     operations: VERSIONS,

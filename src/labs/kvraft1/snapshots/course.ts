@@ -115,26 +115,39 @@ tests.add('snapshot-size', 'snapshot size is reasonable', {
   },
 });
 
-tests.add('speed', SPEED_TEST);
+tests.add('speed', 'ops complete fast enough: no operation waits for a heartbeat', SPEED_TEST);
 
 function withSnapshots(options: GenericTestOptions): TestDefinition<Kvraft1Scenario> {
   return genericTest({ ...options, maxRaftState });
 }
 
-tests.add('snapshot-recover', withSnapshots({ clients: 1, crashes: true }));
+tests.add('snapshot-recover', 'restarts, snapshots, one client', withSnapshots({ clients: 1, crashes: true }));
 
-tests.add('snapshot-recover-many-clients', withSnapshots({ clients: 20, crashes: true }));
+tests.add(
+  'snapshot-recover-many-clients',
+  'restarts, snapshots, many clients',
+  withSnapshots({ clients: 20, crashes: true }),
+);
 
-tests.add('snapshot-unreliable', withSnapshots({ isUnreliable: true }));
+tests.add('snapshot-unreliable', 'unreliable net, snapshots, many clients', withSnapshots({ isUnreliable: true }));
 
-tests.add('snapshot-unreliable-recover', withSnapshots({ isUnreliable: true, crashes: true }));
+tests.add(
+  'snapshot-unreliable-recover',
+  'unreliable net, restarts, snapshots, many clients',
+  withSnapshots({ isUnreliable: true, crashes: true }),
+);
 
 tests.add(
   'snapshot-unreliable-recover-concurrent-partition',
+  'unreliable net, restarts, partitions, snapshots, many clients',
   withSnapshots({ isUnreliable: true, crashes: true, partitions: true }),
 );
 
-tests.add('snapshot-unreliable-recover-concurrent-partition-linearizable', {
-  points: 2,
-  ...withSnapshots({ clients: 15, servers: 7, isUnreliable: true, crashes: true, partitions: true, keys: 100 }),
-});
+tests.add(
+  'snapshot-unreliable-recover-concurrent-partition-linearizable',
+  'unreliable net, restarts, partitions, snapshots, random keys, many clients',
+  {
+    points: 2,
+    ...withSnapshots({ clients: 15, servers: 7, isUnreliable: true, crashes: true, partitions: true, keys: 100 }),
+  },
+);

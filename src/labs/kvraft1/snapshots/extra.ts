@@ -9,6 +9,7 @@ export const tests = new TestList(KVRAFT1, 'kvraft1/snapshots', { isExtra: true 
 
 tests.add(
   'swarm',
+  'small workloads with a fault at every point, and random faults',
   serviceSwarm({
     group: Kvraft1Cluster,
     operations: VERSIONS,

@@ -4,8 +4,8 @@ import {
   background,
   lastCall,
   scenario,
+  type TestDefinition,
   TestList,
-  type Untitled,
   type VersionedClerk,
   within,
 } from '../../../testkit/verbs.ts';
@@ -60,7 +60,7 @@ const PROGRESS_MS = 10_000;
 tests.add('one-client-reliable', 'lock: 1 client', lockClientsTest(1));
 
 /** Clients take one lock in turn, and see by a key whether they are alone (Go: `runClients`). */
-function lockClientsTest(clients: number): Untitled<LockScenario> {
+function lockClientsTest(clients: number): TestDefinition<LockScenario> {
   return {
     property: mutualExclusion,
     minimum: { uses: 2 },

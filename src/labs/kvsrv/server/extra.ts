@@ -95,7 +95,7 @@ function valueUnder(key: number): string {
   return known(ODD_TEXTS[(key + 1) % ODD_TEXTS.length], `odd text after ${key}`);
 }
 
-tests.add('swarm', {
+tests.add('swarm', 'small workloads with a fault at every point, and random faults', {
   ...SWARM_FACTS,
   alsoAbout: [knownOutcome, memoryless],
   minimum: { operations: 10 },

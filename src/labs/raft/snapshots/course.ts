@@ -1,5 +1,5 @@
 import { leaderCompleteness, logCompaction, snapshotTransfer } from '../../../contract/raft.ts';
-import { TestList, type Untitled } from '../../../testkit/verbs.ts';
+import { type TestDefinition, TestList } from '../../../testkit/verbs.ts';
 import { RAFT, type RaftScenario } from '../lab.ts';
 import { SNAPSHOT_INTERVAL } from '../snapshot-service.ts';
 import { expectSmallStates, type Interruption, ROUNDS, ROUNDS_LIMITS, snapshotRounds } from './snapshot-rounds.ts';
@@ -19,7 +19,7 @@ tests.add('snapshot-basic', 'snapshots basic: servers trim their logs when the s
 });
 
 /** A test in which one server after the other needs a snapshot of the leader. */
-function installTest(interruption: Interruption): Untitled<RaftScenario> {
+function installTest(interruption: Interruption): TestDefinition<RaftScenario> {
   const interruptions = interruption === 'crash' ? { crashes: ROUNDS } : { faults: { isolate: ROUNDS } };
   return {
     property: snapshotTransfer,

@@ -25,4 +25,8 @@ tests.add('overtaken-by-snapshot', 'requests at a deposed leader return when a s
   },
 });
 
-tests.add('rsm-swarm', swarmTest({ takesSnapshots: true }));
+tests.add(
+  'rsm-swarm',
+  'small workloads with a fault at every point, and random faults',
+  swarmTest({ takesSnapshots: true }),
+);

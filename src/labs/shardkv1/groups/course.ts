@@ -2,15 +2,7 @@ import { durableWrites, linearizability } from '../../../contract/services.ts';
 import { shardDeletion, shardsAreSpread, unaffectedShards } from '../../../contract/sharding.ts';
 import { configChanges } from '../../../contract/shardkv1.ts';
 import { key2shard, type ShardConfig } from '../../../sdk/shardkv1.ts';
-import {
-  endsWithin,
-  outlineOf,
-  scenario,
-  type TestDefinition,
-  TestList,
-  type Untitled,
-  within,
-} from '../../../testkit/verbs.ts';
+import { endsWithin, outlineOf, scenario, type TestDefinition, TestList, within } from '../../../testkit/verbs.ts';
 import { joinAndLeave, KEY, raceOnOneKey, workOnAllShards } from '../clients.ts';
 import { KEYS, type KnownValues, type Shardkv1Cluster } from '../cluster.ts';
 import { type Controller, FIRST_GID, firstConfig, nextConfig, wrongConfig } from '../controller.ts';
@@ -118,7 +110,6 @@ const JOINING = 8;
 
 /** Eight groups join, one of them is down for a while, and they leave (Go: `joinLeave5A`). */
 const MANY_JOIN_LEAVE: TestDefinition<Shardkv1Scenario> = {
-  title: 'many groups join/leave',
   property: durableWrites,
   groups: 1 + JOINING,
   faults: ['one group down for a while', 'groups shut down when they have left'],
@@ -133,7 +124,7 @@ const MANY_JOIN_LEAVE: TestDefinition<Shardkv1Scenario> = {
   },
 };
 
-tests.add('many-join-leave-reliable', MANY_JOIN_LEAVE);
+tests.add('many-join-leave-reliable', 'many groups join/leave', MANY_JOIN_LEAVE);
 
 tests.add('many-join-leave-unreliable', 'many groups join/leave, unreliable net', {
   ...MANY_JOIN_LEAVE,
@@ -271,7 +262,7 @@ tests.add('one-concurrent-clerk-reliable', 'one concurrent clerk: it sends reque
 });
 
 /** Clients write one key while eight groups join and leave (Go: `concurrentClerk`). */
-function concurrentClerksTest(clients: number): Untitled<Shardkv1Scenario> {
+function concurrentClerksTest(clients: number): TestDefinition<Shardkv1Scenario> {
   return {
     property: linearizability,
     isLong: true,
@@ -296,11 +287,14 @@ function concurrentClerksTest(clients: number): Untitled<Shardkv1Scenario> {
   };
 }
 
-tests.add('one-concurrent-clerk-unreliable', {
-  title: 'one concurrent clerk, unreliable net: requests while groups join and leave',
-  ...concurrentClerksTest(1),
-  isUnreliable: true,
-});
+tests.add(
+  'one-concurrent-clerk-unreliable',
+  'one concurrent clerk, unreliable net: requests while groups join and leave',
+  {
+    ...concurrentClerksTest(1),
+    isUnreliable: true,
+  },
+);
 
 tests.add('many-concurrent-clerk-reliable', 'many concurrent clerks', concurrentClerksTest(10));
 
