@@ -13,6 +13,11 @@ export function inCaseOfDisk(path: string): string {
   if (existsSync(path) || dirname(path) === path) return path;
   const [folder, name] = [inCaseOfDisk(dirname(path)), basename(path)];
   const names = (existsSync(folder) && orNothing(() => readdirSync(folder))) || [];
-  const other = names.includes(name) ? name : names.sort().find((each) => each.toLowerCase() === name.toLowerCase());
+  const other = names.includes(name) ? name : names.sort().find((each) => folded(each) === folded(name));
   return join(folder, other ?? name);
+}
+
+/** An archive from macOS may have the accents of its names as separate characters. */
+function folded(name: string): string {
+  return name.normalize('NFC').toLowerCase();
 }

@@ -31,6 +31,23 @@ describe.each([
     expect(await printedBy(CLASSES, { test: labTest })).toEqual([names]);
   });
 
+  test('every import and every call runs, as in Node, whatever is said about its side effects', async () => {
+    const files = {
+      'main.ts': `import './register.ts'; /* @__PURE__ */ console.error('call'); ${MAKE_RAFT}`,
+      'register.ts': "console.error('import'); export {};",
+      'package.json': '{ "type": "module", "sideEffects": false }',
+    };
+    expect(await printedBy(files, { test: labTest })).toEqual(['import', 'call']);
+  });
+
+  test('an import finds a file whose accents macOS has stored as separate characters', async () => {
+    const files = {
+      'main.ts': `import './début.ts'; ${MAKE_RAFT}`,
+      ['début.ts'.normalize('NFD')]: "console.error('a');",
+    };
+    expect(await printedBy(files, { test: labTest })).toEqual(['a']);
+  });
+
   test('using disposes of its values', async () => {
     const code = `(async () => {
       using first = { [Symbol.dispose]: () => console.error('first') };
