@@ -2,7 +2,7 @@ import { exitCodeOf } from '../base/errors.ts';
 import { groupsOf } from '../base/group-by.ts';
 import { partOf } from '../testkit/lab-test/lab-test.ts';
 import { wasStopped } from '../testkit/lab-test/only-repeats.ts';
-import { VERDICTS, type Verdict, verdictOn } from '../verdict/points.ts';
+import { VERDICTS, type Verdict, verdictOn, withoutOutranked } from '../verdict/points.ts';
 import type { TestReport } from './schema.ts';
 import { testName } from './test-name.ts';
 
@@ -60,7 +60,10 @@ export function judge({ parts }: { parts: readonly { tests: readonly TestReport[
 /** What a test adds to the exit code. One without any run is undecided, unless it is ours and the course's tests decide instead. */
 function statusesOf({ runs }: JudgedTest): TestReport['status'][] {
   if (runs.some(({ skipReason }) => skipReason === 'not-begun')) return ['failed'];
-  if (runs.some(wasMade)) return runs.filter(wasMade).map(({ status }) => status);
+  if (runs.some(wasMade))
+    return withoutOutranked(runs)
+      .filter(wasMade)
+      .map(({ status }) => status);
   return runs.every(({ skipReason }) => skipReason === 'no-port') ? [] : ['inconclusive'];
 }
 
@@ -72,7 +75,7 @@ function wasMade({ status }: Pick<TestReport, 'status'>): boolean {
 function judgeTest(runs: readonly [TestReport, ...TestReport[]], deciding: TestReport['suite']): JudgedTest {
   const named = runs.find(({ suite }) => suite === 'handout') ?? runs[0];
   const course = judgeForCourse(runs, deciding);
-  const verdict = tallied(runs, ({ status }) => status);
+  const verdict = tallied(withoutOutranked(runs), ({ status }) => status);
   return {
     id: named.id,
     name: testName(named),

@@ -23,22 +23,43 @@ export const VERDICTS: Readonly<Record<RunResult['status'], Verdict>> = {
 };
 
 /**
- * The share of a test's points that its runs earn, one run per seed. Undefined while a run is undecided or was skipped,
- * because points are then neither given nor taken.
+ * The share of a test's points that its runs earn, one run per seed. Undefined while a run is still to be made, or if the share
+ * depends on an undecided run, because points are then neither given nor taken.
  */
 export function earnedShare(statuses: readonly RunResult['status'][], rule: ScoringRule): number | undefined {
   const verdicts = statuses.map((status) => VERDICTS[status]);
-  if (verdicts.length === 0 || !verdicts.every(isDecided)) return undefined;
-  const passed = verdicts.filter((verdict) => verdict === 'passed').length;
+  if (verdicts.length === 0 || verdicts.includes('skipped')) return undefined;
+  const count = (verdict: Verdict) => verdicts.filter((each) => each === verdict).length;
+  const least = shareOf(count('passed'), verdicts.length, rule);
+  const most = shareOf(count('passed') + count('undecided'), verdicts.length, rule);
+  return least === most ? least : undefined;
+}
+
+function shareOf(passed: number, seeds: number, rule: ScoringRule): number {
   switch (rule.kind) {
     case 'all':
-      return passed === verdicts.length ? 1 : 0;
+      return passed === seeds ? 1 : 0;
     case 'k-of-n':
       // Students may run fewer seeds than the number with which the class is graded.
-      return passed >= Math.min(rule.k, verdicts.length) ? 1 : 0;
+      return passed >= Math.min(rule.k, seeds) ? 1 : 0;
     case 'proportional':
-      return passed / verdicts.length;
+      return passed / seeds;
   }
+}
+
+/**
+ * The verdict of those runs that have no say in their test's. Undecided runs do not matter if the others decide the test's points.
+ * Otherwise the test has no verdict, although some of its runs may have failed.
+ */
+export function outrankedVerdict(statuses: readonly RunResult['status'][], rule: ScoringRule): Verdict | undefined {
+  if (!statuses.some((status) => VERDICTS[status] === 'undecided')) return undefined;
+  const withRest = statuses.map((status) => (status === 'skipped' ? 'inconclusive' : status));
+  return earnedShare(withRest, rule) === undefined ? 'failed' : 'undecided';
+}
+
+/** Those of a report's runs that give their tests a verdict. */
+export function withoutOutranked<Run extends { isOutranked?: true }>(runs: readonly Run[]): Run[] {
+  return runs.filter(({ isOutranked }) => !isOutranked);
 }
 
 /** One failed run fails a test. A run that was not made is neither a pass nor a failure, so any other run outranks it. */

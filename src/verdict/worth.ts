@@ -1,7 +1,7 @@
 // The marking: a test earns its points if it passes.
 
 import { groupBy } from '../base/group-by.ts';
-import { earnedShare, roundPoints, type ScoringRule } from './points.ts';
+import { earnedShare, outrankedVerdict, roundPoints, type ScoringRule, type Verdict } from './points.ts';
 import { type FinishedRun, isLuckTrial, isVaried } from './run-result.ts';
 
 export interface Marking {
@@ -13,6 +13,8 @@ export interface Marking {
 export interface Worth {
   points: number;
   earned: number;
+  /** The test's runs with this verdict have no say in its own. */
+  outranked: Verdict | undefined;
 }
 
 /** Test id → its points, for the tests that have results. */
@@ -26,7 +28,7 @@ export function worthOf(results: readonly FinishedRun[], { parts, rule }: Markin
       );
       // A test that has run only with another order of messages or goroutines keeps its points.
       const share = statuses.length === 0 ? 1 : (earnedShare(statuses, rule) ?? 0);
-      return [id, { points, earned: roundPoints(points * share) }];
+      return [id, { points, earned: roundPoints(points * share), outranked: outrankedVerdict(statuses, rule) }];
     }),
   );
 }

@@ -38,9 +38,18 @@ checkProperty(
 );
 
 checkProperty(
-  'what the harness is to blame for leaves a test undecided: points are neither given nor taken',
-  fc.property(statuses, fc.constantFrom('skipped', 'inconclusive', 'harness-error'), rule, (list, unknown, rule) => {
-    expect(earnedShare([...list, unknown], rule)).toBeUndefined();
+  'a run that was not made leaves a test undecided: points are neither given nor taken',
+  fc.property(statuses, rule, (list, rule) => {
+    expect(earnedShare([...list, 'skipped'], rule)).toBeUndefined();
+  }),
+);
+
+checkProperty(
+  'a run without a verdict leaves a test undecided exactly if its verdict could change the points',
+  fc.property(statuses, fc.constantFrom('inconclusive', 'harness-error'), rule, (list, unknown, rule) => {
+    const ifPassed = earnedShare([...list, 'passed'], rule);
+    const ifFailed = earnedShare([...list, 'failed'], rule);
+    expect(earnedShare([...list, unknown], rule)).toBe(ifPassed === ifFailed ? ifPassed : undefined);
   }),
 );
 

@@ -4,7 +4,14 @@ import { showNumber } from '../../base/show-number.ts';
 import type { TestReport } from '../../report/document.ts';
 import { type Account, accountOf, errorKey, STUB } from '../../report/losses.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
-import { isDecided, roundPoints, sumPoints, VERDICTS, withPointsOfStaff } from '../../verdict/points.ts';
+import {
+  isDecided,
+  roundPoints,
+  sumPoints,
+  VERDICTS,
+  withoutOutranked,
+  withPointsOfStaff,
+} from '../../verdict/points.ts';
 import { covers, overriderOf, targetIdOf, WHOLE } from '../record/adjustment-targets.ts';
 import type { Adjustment } from '../record/journal-record.ts';
 import { type AppliedAdjustment, runsIn, type SubmissionGrade, type TestGrade } from './class-document.ts';
@@ -158,7 +165,7 @@ function byUse(a: TestReport | undefined, b: TestReport | undefined): number {
 function lossesOfTests(grade: SubmissionGrade): Loss[] {
   const runsOf = groupBy(runsIn(grade), ({ id }) => id);
   const lost = grade.tests.flatMap((test) => {
-    const runs = runsOf.get(test.id) ?? [];
+    const runs = withoutOutranked(runsOf.get(test.id) ?? []);
     const [run] = runs.filter(({ status }) => VERDICTS[status] === 'failed').sort(byUse);
     const isOpen = !runs.every(({ status }) => isDecided(VERDICTS[status]));
     const lack = sumPoints([roundPoints(test.points), -earnedByRuns(test, grade)]);

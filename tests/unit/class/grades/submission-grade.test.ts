@@ -1,4 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { lossesOf } from '../../../../src/class/grades/adjusted-points.ts';
+import { judge } from '../../../../src/report/judgement.ts';
+import { outcomesOf, undecidedNote } from '../../../../src/report/test-outcome.ts';
 import { gradeOf, SPEC } from './small-class.ts';
 
 const DEADLINE = '2026-10-01T23:59:00Z';
@@ -28,6 +31,27 @@ describe('the grade of a submission', () => {
     expect(gradeOf({ fate: ({ seed }) => (seed === 1 ? undefined : 'passed') })).toMatchObject(open);
     expect(gradeOf({ fate: ({ seed }) => (seed === 1 ? 'harness-error' : 'passed') })).toMatchObject(open);
     expect(gradeOf({})).toMatchObject({ status: 'missing', score: null, earned: 0 });
+  });
+
+  const ALL = { kind: 'all' };
+  const TWO = { kind: 'k-of-n', k: 2 };
+  it.each([
+    [ALL, ['inconclusive', 'inconclusive', 'failed'], 2, 1, ['error']],
+    [ALL, ['failed', 'inconclusive', 'inconclusive'], 2, 1, ['error']],
+    [ALL, ['harness-error', 'failed', 'passed'], 2, 1, ['error']],
+    [ALL, ['passed', 'inconclusive', 'passed'], null, 4, ['undecided']],
+    [TWO, ['failed', 'inconclusive', 'failed'], 2, 1, ['error']],
+    [TWO, ['passed', 'inconclusive', 'passed'], 3, 0, []],
+    [TWO, ['failed', 'inconclusive', 'passed'], null, 4, ['undecided']],
+    [{ kind: 'proportional' }, ['failed', 'inconclusive', 'passed'], null, 4, ['undecided']],
+  ])('by the rule %j, with seeds that end as %j, is %s, as in CI and autograders', (rule, ends, score, code, kinds) => {
+    const fate = ({ testId, seed, isHeldOut }) =>
+      testId === '2A/re-election' ? ends[isHeldOut ? 2 : seed - 1] : 'passed';
+    const grade = gradeOf({ fate }, { ...SPEC, rule });
+    expect(grade.score).toBe(score);
+    expect(lossesOf(grade).map(({ kind }) => kind)).toEqual(kinds);
+    expect(judge(grade.report).exitCode).toBe(code);
+    expect(undecidedNote(outcomesOf(grade.report)) !== undefined).toBe(score === null);
   });
 
   it.each([
