@@ -68,6 +68,16 @@ export function brokenInstallation(reason: string): MachineTrouble {
   );
 }
 
+/** The error for a process of ours that somebody has ended, such as an administrator or the kernel. */
+export function killedFromOutside(signal: string): MachineTrouble {
+  return new MachineTrouble(
+    ofResources(
+      `a signal from outside (${signal}) has ended a process of labs`,
+      'repeat the command; if it happens again, the machine may lack memory, so use fewer --jobs',
+    ),
+  );
+}
+
 /** Which memory a program lacked when it aborted. V8 tells that only in words, and has one signal for every fatal error. */
 export function lackedMemory(lastWords: string): 'heap' | 'machine' | undefined {
   if (/heap limit|heap out of memory/i.test(lastWords)) return 'heap';

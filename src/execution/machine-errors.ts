@@ -33,11 +33,6 @@ export function notStarted(description: string): MachineTrouble {
   return troubleIn(description) ?? new MachineTrouble({ message, hint: MACHINE_HINT, exitCode: EXIT.harness });
 }
 
-export function killedFromOutside(signal: string): MachineTrouble {
-  const message = `a signal from outside has ended the run: the process ended with ${signal}`;
-  return new MachineTrouble({ message, hint: MACHINE_HINT, exitCode: EXIT.harness });
-}
-
 /** A run whose failure says nothing about the submission. */
 export function asErrorOfLabs(run: RunResult, message: string, hint = MACHINE_HINT): RunResult {
   if (run.failure === null) return run;

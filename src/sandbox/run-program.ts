@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { lackedMemory, troubleIn } from '../base/machine-trouble.ts';
+import { killedFromOutside, lackedMemory, troubleIn } from '../base/machine-trouble.ts';
 import { killEach, watchProcess } from './process-tree.ts';
-import { programCommand, type Sandbox, type SandboxedProgram, signalBehind } from './sandbox.ts';
+import { isFromOutside, programCommand, type Sandbox, type SandboxedProgram, signalBehind } from './sandbox.ts';
 
 /** Beside the limits of its processes. */
 export interface RunLimits {
@@ -14,7 +14,8 @@ export interface RunLimits {
 
 /**
  * The reason for a program's early end. `not-started`: the machine had no process for it. `stopped`: the machine was too
- * busy or too full for it, which says nothing about its input. `limit`: it reached a limit of its own, or crashed.
+ * busy or too full for it, or a signal from outside ended it. That says nothing about its input. `limit`: it reached a limit of its
+ * own, or crashed.
  */
 export type ProgramFault = 'not-started' | 'stopped' | 'limit';
 
@@ -91,8 +92,8 @@ export async function runProgram(
         return fail('not-started', `cannot get its limits, since ulimit is lower: ${said.trim()}`);
       if (lackedMemory(said) !== undefined) return fail('limit', `used more than ${limits.dataMb} MB of memory`);
       if (reason !== undefined) return reject(reason);
-      const trouble = troubleIn(said);
-      const fault = how === 'SIGKILL' || trouble !== undefined ? 'stopped' : 'limit';
+      const trouble = troubleIn(said) ?? (isFromOutside(how) ? killedFromOutside(how) : undefined);
+      const fault = trouble === undefined ? 'limit' : 'stopped';
       fail(fault, `ended with ${how}${said === '' ? '' : `: ${said.trim()}`}`, trouble);
     });
   });

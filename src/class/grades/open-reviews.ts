@@ -48,7 +48,7 @@ function incomplete(grade: SubmissionGrade): Review {
   if (question !== undefined || first === undefined) {
     const hasNotRun = runsIn(grade).every(({ status, failure }) => status === 'skipped' || failure?.kind === 'build');
     const remedy = hasNotRun
-      ? `correct the submission and grade it again, or set its score with an adjustment for the test “${WHOLE}”`
+      ? `remove the cause and repeat the command, or set the score with an adjustment for the test “${WHOLE}”`
       : '';
     return { id, what: 'incomplete', why: question ?? problem ?? '', remedy };
   }

@@ -2,6 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { OriginalRunner } from '../../../src/execution/go-test/original-runner.ts';
 import { findSandbox } from '../../../src/sandbox/find-sandbox.ts';
+import { killEach, systemText, treeOf } from '../../../src/sandbox/process-tree.ts';
 import { whyNoNativeMachine } from '../../../src/submission/go/go-test/machines.ts';
 import { Originals } from '../../../src/submission/go/go-test/originals.ts';
 import { hasGo } from '../../go/has-go.ts';
@@ -27,13 +28,28 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX || whyNoNativeMachine())('the sandbox o
     for (const seed of [1, 2]) expect((await runner.run(built, { name: 'TestAboveModule', seed })).failure).toBe(null);
   });
 
-  test.each([false, true])(
-    'fails a test that exits with the code of a signal (real clock: %s)',
-    async (hasRealClock) => {
-      const { status, failure } = await runner.run(built, { name: 'TestExitLikeSignal', seed: 1, hasRealClock });
-      expect([status, failure?.message]).toEqual(['failed', expect.stringContaining('exited with code 137')]);
-    },
-  );
+  test.each([
+    ['TestExitLikeSignal', 137],
+    ['TestSystemCallExit', 143],
+  ])('fails %s, which exits with the code of a signal, on both clocks', async (name, code) => {
+    for (const hasRealClock of [false, true]) {
+      const { status, failure } = await runner.run(built, { name, seed: 1, hasRealClock });
+      expect([status, failure?.message]).toEqual(['failed', expect.stringContaining(`exited with code ${code}`)]);
+    }
+  });
+
+  test('gives no verdict if a signal from outside ends a test', async () => {
+    const ended = runner.run(built, { name: 'TestWaits', seed: 1, hasRealClock: true }).catch((error) => error);
+    const waiting = () =>
+      treeOf(process.pid).filter((pid) => {
+        const isTest = systemText(`/proc/${pid}/cmdline`).includes('TestWaits');
+        // Go's runtime has reported its start before it has further threads.
+        return isTest && !/^Threads:\s+1$/m.test(systemText(`/proc/${pid}/status`));
+      });
+    await expect.poll(waiting).toHaveLength(1);
+    killEach(waiting());
+    expect(await ended).toMatchObject({ code: 'machine-exhausted' });
+  });
 
   test.each(['TestOwnSignal', 'TestDeadlock'])(
     'does not take the end of %s for a signal from outside',

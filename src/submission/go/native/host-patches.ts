@@ -28,6 +28,7 @@ function reports(library: GoLibrary): void {
   library.prepend('runtime/proc.go', 'schedinit', 'labsStart()');
   library.replace('runtime/proc.go', /^\tmainStarted = true/m, 'start of main', '$&; labsStartWarden()');
   library.prepend('runtime/proc.go', 'os_beforeExit', 'labsExit()');
+  library.prepend('runtime/runtime.go', 'syscall_Exit', 'labsAnnounceExit()');
   library.replace('runtime/print.go', /\bwriteErr\(/g, 'output', 'labsPrint(');
   library.replace('runtime/panic.go', /^\t+exit\(2\)/gm, 'end of a panic', 'labsReport("crashed", ""); $&');
   const noMemory = /\bthrow\("runtime: out of memory"\)/g;

@@ -66,6 +66,14 @@ func TestExitLikeSignal(t *testing.T) {
 	os.Exit(137)
 }
 
+func TestSystemCallExit(t *testing.T) {
+	syscall.Exit(143)
+}
+
+func TestWaits(t *testing.T) {
+	time.Sleep(time.Hour)
+}
+
 func TestOwnSignal(t *testing.T) {
 	syscall.Kill(syscall.Getpid(), syscall.SIGKILL)
 }

@@ -31,6 +31,7 @@ const BUILDS = [
   [await buildWith(['/no/such/bundler']), WAITS],
   [await buildWith(shell('sleep 600'), 10), WAITS],
   [await buildWith(shell('kill -KILL $$')), WAITS],
+  [await buildWith(shell('kill -TERM $$')), WAITS],
   [await buildWith(shell('echo uv_thread_create >&2; exit 1')), WAITS],
   [await buildWith(shell('kill -XCPU $$')), ZERO],
   [await buildWith(shell('echo heap limit >&2; exit 1')), ZERO],

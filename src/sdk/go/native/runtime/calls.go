@@ -56,7 +56,7 @@ func (c *labsSystemCall) handle() {
 	case faketime != 0:
 		c.simulate()
 	case c.number == _SYS_KILL && c.args[1] != 0 && (int32(c.args[0]) <= 0 || int(c.args[0]) == getpid()):
-		labsReport("signals itself", "")
+		labsReport("ends itself", "")
 	}
 }
 

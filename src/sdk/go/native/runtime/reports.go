@@ -120,3 +120,10 @@ func labsExit() {
 		labsFinish()
 	}
 }
+
+// labsAnnounceExit is called by syscall.Exit. Bubblewrap reports the exit codes 137 and 143 as it reports signals.
+func labsAnnounceExit() {
+	if labsIsFirst {
+		LabsReport("ends itself", "")
+	}
+}
