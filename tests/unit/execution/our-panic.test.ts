@@ -36,7 +36,11 @@ test.each([
   ['that a deferred call of ours has repeated', BOUNDS, [PANIC, OURS, PANIC, STUDENTS]],
   ['in the handout’s own labrpc', BOUNDS, ['6.5840/labrpc/labrpc.go', STUDENTS]],
   ['at a nil that the student may have passed', NIL, [OURS, STUDENTS]],
-  ['that our code raises on purpose', 'panic: a loop without a pause starts goroutines', [OURS, STUDENTS]],
+  [
+    'that our code raises on purpose',
+    'panic: a loop without a pause has started more than 2500 goroutines',
+    [OURS, STUDENTS],
+  ],
 ])('a panic %s is the student’s', (_, message, files) => {
   expect(statusAfter(message, files)).toBe('crashed');
 });

@@ -50,7 +50,8 @@ var firstStackBytes uint32
 func init() {
 	// Testers start several goroutines for each RPC. To use gob, a stack of 2 KiB would be copied twice.
 	firstStackBytes = 8 << 10
-	goroutinesMax, isTimeless = testGoroutinesMax, isInBubble
+	ProcessesData()
+	isTimeless = isInBubble
 	delays = uint64(first.seed)
 	gob.LabsEncoded = encoded
 	// The machine looks for deadlocks while the goroutines are still there.
@@ -76,8 +77,6 @@ const (
 	// A real machine encodes a log about five times as fast, and about half as fast with the race detector.
 	bytesPerMs  = 16 << 10
 	encodeMsMax = 20
-	// A test may start more goroutines at once than a server of a lab does. Their stacks then take 400 MB.
-	testGoroutinesMax = 50000
 )
 
 // Begin is put at the beginning of every function literal that is started as a goroutine. A network in Go starts one for

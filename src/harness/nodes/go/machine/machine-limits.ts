@@ -7,7 +7,7 @@ import type { ReadReal } from '../files/file-system.ts';
 export const SOCKET_BUFFER_BYTES = 4 * 2 ** 20;
 
 /** The panic of `src/sdk/go/node/tick.go`. */
-const TOO_MANY_GOROUTINES = 'a loop without a pause starts goroutines by the thousand';
+const TOO_MANY_GOROUTINES = 'a loop without a pause has started more than';
 
 /** Go's library also looks for other files of `/etc`, but does as well without them. */
 const OF_LINUX = /^\/(dev|proc|sys)\/|^\/etc\/(mime\.types|passwd|group)$/;

@@ -29,6 +29,7 @@ const socket = "/tmp/5840-mr-Zk7dQw2LpR9xTb4NcV6h"
 func main() { node.Serve(start) }
 
 func start(n *node.Node, config node.Config) node.Program {
+	node.ProcessesData()
 	if config.Program == "coordinator" {
 		var o coordinatorOptions
 		labrpc.Decode(config.Options, &o)
