@@ -23,6 +23,11 @@ export class TimeHeap<T> {
     return this.#size === 0 ? Number.POSITIVE_INFINITY : this.#times[0]!;
   }
 
+  /** In no particular order. */
+  get items(): readonly T[] {
+    return this.#items;
+  }
+
   push(time: number, item: T): void {
     if (this.#size === this.#times.length) this.#grow();
     const sequence = this.#nextSequence++;

@@ -41,7 +41,7 @@ function driverOf(system: System, plan: RunPlan, host: Host, onProgress?: () => 
   const world = new World({
     seed: plan.seed,
     host,
-    limits: { virtualMs: Infinity, eventsPerMs: EVENTS_PER_MS_MAX },
+    limits: { virtualMs: Infinity, eventsPerMs: EVENTS_PER_MS_MAX, bytes: Infinity, heldBytes: Infinity },
     onProgress(): void {
       onProgress?.();
       driver.stopIfSpinning();

@@ -35,9 +35,7 @@ const limit = {
   stepCpuMs: whole(500, 600_000).describe(
     'CPU time that one event may take, in ms. Five times as much real time is allowed.',
   ),
-  cpuS: whole(1, 86_400).describe(
-    'CPU time that one run may use, in seconds. In the sandbox, the servers and the simulator each get this much.',
-  ),
+  cpuS: whole(1, 86_400).describe('CPU time that the student’s code may use in one run, in seconds.'),
 };
 
 const limits = z.strictObject({

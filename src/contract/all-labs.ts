@@ -48,7 +48,7 @@ export const stepsEnd: Rule = ALL_LABS.rule('steps-end', {
 
 export const testsEnd: Rule = ALL_LABS.rule('tests-end', {
   kind: 'liveness',
-  sentence: 'a test ends within its limits of virtual time and events',
+  sentence: 'a test ends within its limits of virtual time, events and bytes',
   instructions: ['README.md#rules-for-all-labs', 'Most tests allow {{test.TOTAL_MS}} for their main phase.'],
 });
 

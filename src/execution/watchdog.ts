@@ -3,7 +3,7 @@
  * the inspector, reports where it is, and kills the process. If nodes run in sandboxed children, the thread kills only the
  * child for which the main thread waits, and the main thread continues.
  *
- * The same thread ends a run that goes on for too long: its steps return, but each takes longer than the one before.
+ * The same thread ends a run that has used up its CPU time (`cpu-account.ts`), although its steps return.
  *
  * The thread also ends everything when the command that started the worker is gone.
  *
@@ -13,7 +13,8 @@
 import { writeSync } from 'node:fs';
 import { Session } from 'node:inspector/promises';
 import { workerData } from 'node:worker_threads';
-import { cpuTimeMs, queuedTimeMs } from '../sandbox/process-tree.ts';
+import { cpuTimeMs, killEach, queuedTimeMs } from '../sandbox/process-tree.ts';
+import { CpuAccount } from './cpu-account.ts';
 import { PROGRESS, type Profile, REAL_TIME_FACTOR, SAMPLER, WATCHDOG_FD, type WatchdogReport } from './messages.ts';
 
 const { progress, stepCpuMs, cpuS, isIsolated, parentPid } = workerData as {
@@ -46,32 +47,33 @@ interface Standstill {
 /** Real time, counted in checks: a clock would go on after Ctrl-Z, or while a laptop sleeps. */
 let awakeMs = 0;
 let since: Standstill | undefined;
-/** The present run, and the CPU time of this process when it was first seen. */
-let run = { number: 0, fromCpuMs: 0 };
+let run = { number: 0, account: new CpuAccount(cpuS) };
 
 const timer = setInterval(() => {
   awakeMs += CHECK_MS;
   const now = look();
-  if (!isIsolated && now !== undefined && isOutOfCpuTime(now)) {
-    clearInterval(timer);
-    void end({ kind: 'out-of-cpu-time', cpuS });
-    return;
-  }
+  if (now === undefined) run.account.pause(0);
+  else if (isOutOfCpuTime(now)) return stop(now, { kind: 'out-of-cpu-time', cpuS });
   if (now === undefined || since?.events !== now.events || since.childPid !== now.childPid) {
     since = now;
     return;
   }
   const isStuck = now.cpuMs - since.cpuMs >= stepCpuMs || now.atMs - since.atMs >= REAL_TIME_FACTOR * stepCpuMs;
-  if (!isStuck) return;
+  if (isStuck) stop(now, { kind: 'stuck', stepCpuMs });
+}, CHECK_MS);
+
+/** Ends the process that runs the code. */
+function stop({ childPid }: Standstill, death: WatchdogReport['death']): void {
   since = undefined;
-  if (now.childPid === 0) {
+  if (childPid === 0) {
     clearInterval(timer);
-    void end({ kind: 'stuck', stepCpuMs });
+    void end(death);
     return;
   }
-  Atomics.store(progress, PROGRESS.endedChildPid, now.childPid);
-  process.kill(now.childPid, 'SIGKILL');
-}, CHECK_MS);
+  Atomics.store(progress, PROGRESS.isChildStuck, Number(death.kind === 'stuck'));
+  Atomics.store(progress, PROGRESS.endedChildPid, childPid);
+  killEach([childPid]);
+}
 
 // The main thread learns only between two runs that the command is gone, and a submission can make a run endless.
 setInterval(() => {
@@ -91,10 +93,11 @@ function look(): Standstill | undefined {
   return { events: progress[PROGRESS.events]!, childPid, atMs, cpuMs };
 }
 
-function isOutOfCpuTime({ cpuMs }: Standstill): boolean {
+function isOutOfCpuTime({ childPid, cpuMs }: Standstill): boolean {
   const number = Atomics.load(progress, PROGRESS.runs);
-  if (run.number !== number) run = { number, fromCpuMs: cpuMs };
-  return cpuMs - run.fromCpuMs >= 1_000 * cpuS;
+  if (run.number !== number) run = { number, account: new CpuAccount(cpuS) };
+  run.account.sample(childPid, cpuMs);
+  return run.account.isUsedUp(childPid, Atomics.load(progress, PROGRESS.work));
 }
 
 function ownCpuTimeMs(): number {

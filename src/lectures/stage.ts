@@ -152,7 +152,7 @@ export async function onStage<T>(
   { seed = 1, clients = 3, topology = threeRegions, patches = [], recorder, onStage: tell }: StageOptions = {},
 ): Promise<T> {
   const host = new VmHost(await bundleOf(system, patches, recorder !== undefined));
-  const limits = { virtualMs: Infinity, eventsPerMs: Infinity, events: EVENTS_MAX };
+  const limits = { virtualMs: Infinity, eventsPerMs: Infinity, events: EVENTS_MAX, bytes: Infinity };
   const world = new World({ seed, host, limits, ...recorder?.options, notesPlaces: false });
   recorder?.options.onWorld?.(world);
   const deployment = new Deployment(world, topology);

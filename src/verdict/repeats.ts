@@ -58,11 +58,12 @@ export function needsRun(runs: readonly Pick<Run, 'status'>[]): boolean {
 
 type DigestedRun = Run & Pick<RunResult, 'digest'>;
 
-/** Limits may strike at another place the second time, or one of them before another at the same place. */
+/** Limits may strike at another place the second time, and one of the machine may come before any other. */
 export function agree(a: DigestedRun, b: DigestedRun): boolean {
   if (a.status === b.status)
     return a.digest === b.digest || BY_LIMITS.includes(a.status) || [a, b].every(isAtLimitOfMachine);
-  return a.digest === b.digest && BY_LIMITS.includes(a.status) && BY_LIMITS.includes(b.status);
+  const isRace = a.digest === b.digest || [a, b].some(isAtLimitOfMachine);
+  return isRace && BY_LIMITS.includes(a.status) && BY_LIMITS.includes(b.status);
 }
 
 /** The failure of a run, if another run of its seed has ended differently. */

@@ -64,6 +64,8 @@ describe('a failure under a fault that the course never has', () => {
     ['it breaks safety', OURS, ended('failed', { kind: 'safety' }, SLOW_CLOCK)],
     ['it is a deadlock', OURS, ended('failed', { cause: 'deadlock' }, SLOW_CLOCK)],
     ['it has used up the memory', OURS, ended('oom', {}, SLOW_CLOCK)],
+    ['it has used up the CPU time', OURS, ended('timeout', { cause: 'cpu-limit' }, SLOW_CLOCK)],
+    ['it has used up its budget', OURS, ended('livelock', {}, SLOW_CLOCK)],
     ['the checks are strict', { ...OURS, variation: { checks: 'strict' } }, ended('failed', {}, SLOW_CLOCK)],
   ])('counts at once if %s', async (_, plannedRun, run) => {
     const judged = await judgeRun(plannedRun, run, noFurtherRun);

@@ -48,9 +48,9 @@ const SEEDS: [title: string, outcome: string, SeedFacts][] = [
   ['a failure and a pass', 'failed by single-failure-counts', { runs: [FAILED, PASSED] }],
   ['two different passes', 'harness-error by runs-differ', { runs: [run('passed', 'a'), run('passed', 'b')] }],
   [
-    'two runs that use up the simulator’s CPU time at different events',
-    'inconclusive',
-    { runs: ['a', 'b'].map((digest) => ({ ...ended('inconclusive', { cause: 'cpu-limit' }), digest })) },
+    'one run that exceeds its budget, and one whose CPU time ends first',
+    'livelock',
+    { runs: [run('livelock', 'a'), { ...OUT_OF_TIME, digest: 'b' }] },
   ],
   [
     'two different passes on the real clock',
@@ -87,13 +87,14 @@ describe('the second run', () => {
     expect(unitVerdict([run('failed'), run('failed')])).toMatchObject({ status: 'failed', digest: 'd' });
   });
 
-  it('lets limits of the machine strike at another place, or another one at the same place, but not both', () => {
+  it('lets limits of the machine strike at another place, or before another limit, but not in place of a failed check', () => {
     expect(unitVerdict([run('oom', 'a'), run('oom', 'b')])?.status).toBe('oom');
     expect(unitVerdict([run('oom', 'a'), run('livelock', 'a')])?.status).toBe('livelock');
     const told = (a: RunResult, b: RunResult) => unitVerdict([a, b])?.failure?.message;
     expect(told(run('oom', 'a'), run('oom', 'b'))).toBe('m');
     expect(told(run('oom', 'a'), run('livelock', 'a'))).toBe('m');
-    expect(told(run('oom', 'a'), run('livelock', 'b'))).toContain('ran differently');
+    expect(told(run('oom', 'a'), run('livelock', 'b'))).toBe('m');
+    expect(told(run('crashed', 'a'), run('livelock', 'b'))).toContain('ran differently');
     expect(told(run('oom', 'a'), run('failed', 'a'))).toContain('ran differently');
   });
 

@@ -1,6 +1,5 @@
 import type { RandomStream } from '../../base/random.ts';
 import type { SimNode } from '../nodes/sim-node.ts';
-import { Repeats } from '../repeats.ts';
 import type { World } from '../world.ts';
 
 /** The time of every operation, ms. Reading and writing long files takes longer. */
@@ -22,13 +21,10 @@ export function leastWriteMs(text: string): number {
 /** Draws the times that operations on shared files take. */
 export class FileDelays {
   readonly #random: RandomStream;
-  readonly #repeats: Repeats;
   readonly #waitedMs = new Map<SimNode, number>();
 
   constructor(world: World) {
     this.#random = world.stream('files');
-    this.#repeats = new Repeats(world);
-    world.observers.add(this.#repeats);
   }
 
   /** @param length that of what is read or written. */
@@ -36,6 +32,6 @@ export class FileDelays {
     const slowMs = this.#random.between(...LATENCY_MS) + length / CHARS_PER_MS;
     const waitedMs = this.#waitedMs.get(node) ?? 0;
     this.#waitedMs.set(node, waitedMs + slowMs);
-    return this.#repeats.takeDelayMs(node) + (waitedMs < SLOW_MS ? slowMs : slowMs / CACHE_SPEEDUP);
+    return waitedMs < SLOW_MS ? slowMs : slowMs / CACHE_SPEEDUP;
   }
 }

@@ -25,6 +25,8 @@ export interface Shardkv1Scenario extends Scenario {
 /** Shard groups. Whatever a test does, the whole history must be linearizable at its end. */
 export const SHARDKV1: Lab<Shardkv1Scenario> = {
   entry: SHARDKV1_ENTRY,
+  // Its longest test has many groups, whose polling can take 6 million events.
+  limits: { events: 60_000_000 },
   progressUnder: { outage: groupShutdown, pause: controllerFailure },
   prepare(world, scenario) {
     const { maxRaftState = -1, isUnreliable = false, groups, minimum = {} } = scenario;

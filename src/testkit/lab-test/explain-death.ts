@@ -31,17 +31,15 @@ export function explainDeath(
       ];
     case 'out-of-cpu-time':
       return [
-        // The sandbox makes each message dearer, so correct code that passes at home may get here.
-        death.isOfSimulator ? 'inconclusive' : 'timeout',
+        'timeout',
         {
           kind: 'liveness',
           ...common,
           ...naming(runsEnd),
           cause: 'cpu-limit',
           remarks: describeBusy(busy, false),
-          message: `${death.isOfSimulator ? 'the simulator' : 'the run'} used more than ${death.cpuS} s of CPU time`,
+          message: `the run used more than ${death.cpuS} s of CPU time`,
           actual: 'that is the limit for one run, so the run was stopped (limits.cpuS in grading.config.json)',
-          ...(death.isOfSimulator && { rule: null }),
           hint: 'look for work that grows with every event, such as copying or saving the whole log each time, and for a loop that never ends, or that retries without a pause',
           ...where,
         },

@@ -62,6 +62,7 @@ export function hangExperiment(
     async waitAgain() {
       world.budget.limits.virtualMs = Math.ceil(world.nowMs) + EXPERIMENT_MS;
       world.budget.limits.events += world.event;
+      world.budget.limits.bytes += world.budget.bytes;
       endObstacles(world, obstaclesIn(world).filter(isUndeclared));
       await world.run(hang.again).catch((next: unknown) => {
         throw isOfLiveness(next) || next instanceof BudgetExceeded ? error : next;

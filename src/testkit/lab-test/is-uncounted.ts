@@ -18,7 +18,5 @@ export function isUncounted({ status, failure }: { status: string; failure: Fail
   if (status !== 'inconclusive' || failure === null || failure.cause === 'repeats') return false;
   // The author of a lab has to learn of a mistake.
   if (failure.cause === 'broken-scenario') return false;
-  // A pass must not depend on the speed of the computer.
-  if (failure.cause === 'cpu-limit') return false;
   return !mayComeFromLabs(failure);
 }

@@ -76,6 +76,27 @@ describe('a run that reaches its CPU limit says why', () => {
   });
 });
 
+test.each(['vm', 'process'])('servers that poll do not pay for the simulator, on the host %s', async (host) => {
+  const cwd = folderWith({});
+  cpSync(packagePath('reference', 'labs'), cwd, { recursive: true });
+  const start = 'server.electionTimer.restart();';
+  changeFiles(cwd, { 'raft.ts': [start, `${start}\nfor (let i = 0; i < 10; i++) setInterval(() => {}, 1);`] });
+  expect(await failureIn(cwd, '2A/many-elections', '--host', host)).toEqual({ status: 'passed' });
+});
+
+test.skipIf(!hasGo())('a worker in Go may compute for long, and start a goroutine for each record', async () => {
+  const work = `if task.Number == 0 {
+    began, sum, records := time.Now(), 0, make(chan int)
+    for i := 0; i < 5e8; i++ { sum += i }
+    if time.Since(began) > time.Second { panic(sum) }
+    for started := ""; len(started) != 5000; started += "x" { go func() { records <- 1 }() }
+    for i := 0; i < 5000; i++ { <-records }
+  }`;
+  const cwd = changedReference({ 'mr/worker.go': ['\tparts :=', `${work}\n\tparts :=`, '"sort"', '"sort"; "time"'] });
+  const { stdout } = await labs(['replay', '1/wc@1', '--course', '2022', '--reporter', 'json'], { cwd });
+  expect(JSON.parse(stdout).parts[0].tests[0]).toMatchObject({ status: 'passed', failure: null });
+});
+
 test.skipIf(!hasGo())(
   'handlers in endless loops share a core, and their statements are not recorded for long',
   async () => {

@@ -56,22 +56,34 @@ test('in a report for a program, the same run gets its verdict', async () => {
   expect(exitCode).toBe(1);
 });
 
+async function wordCount(patches: { file: string; find: string; replace: string }[]) {
+  const cwd = planted({ solution: 'typescript', test: '1/wc', patches }).folder;
+  const { stdout } = await labs(['test', '1/wc', '--course', '2022', '--seeds', '1', '--reporter', 'json'], { cwd });
+  const { status, failure } = JSON.parse(stdout).parts[0].tests[0];
+  return [status, failure?.message];
+}
+
 test.each([
-  ['forever', 'true', 'failed'],
-  ['for half a minute', 'Date.now() - startMs < 30_000', 'passed'],
-])('a job that repeats its tasks %s gets its verdict after few of them', async (_, condition, expected) => {
+  ['forever', 'true', ['livelock', 'the run exceeded its budget of 1,000 MB of messages, saved state and files']],
+  ['for half a minute', 'Date.now() - startMs < 30_000', ['passed', undefined]],
+])('a job that repeats its tasks %s gets its verdict', async (_, condition, expected) => {
   const file = 'mapreduce/task-table.ts';
   const find = "this.tasks[number] = { state: 'completed' };";
   const patches = [
     { file, find, replace: `if (${condition}) return void (this.tasks[number] = { state: 'idle' });\n${find}` },
     { file, find: 'export class', replace: 'const startMs = Date.now();\nexport class' },
   ];
-  const cwd = planted({ solution: 'typescript', test: '1/wc', patches }).folder;
-  const { stdout } = await labs(['test', '1/wc', '--course', '2022', '--seeds', '1', '--reporter', 'json'], { cwd });
-  const { status, failure, events } = JSON.parse(stdout).parts[0].tests[0];
-  expect(status).toBe(expected);
-  if (failure) expect(failure.message).toBe('the MapReduce job did not finish within the time limit');
-  expect(events).toBeLessThan(10_000);
+  expect(await wordCount(patches)).toEqual(expected);
+});
+
+test('a reducer that gets the same reply and reads the same files for each key passes', async () => {
+  const loop = 'for (const key of [...values.keys()].sort()) {';
+  const again = "await env.coordinator.call('StillBusy', {});\nawait readValues(env, number, nMap);";
+  const patches = [
+    { file: 'mapreduce/coordinator.ts', find: 'GetTask: () =>', replace: 'StillBusy: () => true,\nGetTask: () =>' },
+    { file: 'mapreduce/run-reduce.ts', find: loop, replace: `${loop}\n${again}` },
+  ];
+  expect(await wordCount(patches)).toEqual(['passed', undefined]);
 });
 
 test.skipIf(!hasGo())('a task that is given out again and again stops two tests, and skips the others', async () => {

@@ -4,7 +4,7 @@ import { Budget, BudgetExceeded, DEFAULT_LIMITS, type Limits } from '../../../sr
 import { simulate } from './small-world.ts';
 
 function budget(limits: Partial<Limits>): Budget {
-  return new Budget({ ...DEFAULT_LIMITS, ...limits });
+  return new Budget({ ...DEFAULT_LIMITS, ...limits }, () => 0);
 }
 
 /** The number of events that the limits allow. */
@@ -85,7 +85,24 @@ test('a node that spins with setImmediate is stopped, in the millisecond in whic
 });
 
 test('a node that never rests is stopped after so many events', async () => {
-  expect(await failure(run(CRAWL, { events: 5_000 }))).toMatchInlineSnapshot(`"livelock: more than 5000 events"`);
+  expect(await failure(run(CRAWL, { events: 5_000 }))).toMatchInlineSnapshot(
+    `"livelock: the run exceeded its budget of 5,000 events"`,
+  );
+});
+
+/** Sends a megabyte to itself every 10 ms. */
+const sender = (onRpc: string) => `(node) => {
+  setInterval(() => node.rpc(0, 'x', 'x'.repeat(1e6)), 10);
+  return { onRpc: ${onRpc}, onCall() {} };
+}`;
+
+test.each([
+  ['answered', '() => null', '60 MB of messages, saved state and files'],
+  ['never answered', '() => new Promise(() => {})', '15 MB of messages that are under way at once'],
+])('long requests that are %s end the run at a count of bytes', async (_, onRpc, budget) => {
+  expect(await failure(run(sender(onRpc), { bytes: 60e6, heldBytes: 15e6 }))).toBe(
+    `livelock: the run exceeded its budget of ${budget}`,
+  );
 });
 
 test('a driver that waits too long is stopped when virtual time is up', async () => {

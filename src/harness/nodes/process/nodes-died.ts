@@ -9,8 +9,7 @@ export type Death =
   /** The process did not answer, and was ended. */
   | { kind: 'stuck'; stepCpuMs: number }
   | { kind: 'out-of-memory' }
-  /** `isOfSimulator`: the nodes are within their limit, but the simulator has reached its own. */
-  | { kind: 'out-of-cpu-time'; cpuS: number; isOfSimulator?: true }
+  | { kind: 'out-of-cpu-time'; cpuS: number }
   | { kind: 'ended'; cause: (typeof END_CAUSES)[number]; description: string };
 
 /** The end of a process that ran a module, as a clause. @param running the part of the module that was running. */
