@@ -9,6 +9,7 @@ import { promptReplication } from '../../dist/contract/replicated.js';
 import { COURSES } from '../../dist/labs/courses/registry.js';
 import { loadReference } from '../../dist/selfcheck/load-reference.js';
 import { writePatched } from '../../dist/submission/source-patch.js';
+import { COORDINATOR_RENAMES, OUTPUT_IN_MESSAGES } from './committing-coordinators.mjs';
 import {
   ONE_CALL_AT_A_TIME,
   ONE_CONFIG_AT_A_TIME,
@@ -119,6 +120,8 @@ export async function correctDesigns() {
       mayBreak: [promptReplication.name],
     },
     ...publicHabits(true).map(ofHabit),
+    changed(GO, 'coordinator-renames', COORDINATOR_RENAMES, uses('mapreduce')),
+    changed(GO, 'output-in-messages', OUTPUT_IN_MESSAGES, uses('mapreduce')),
     changed(GO, 'one-config-at-a-time', ONE_CONFIG_AT_A_TIME, uses('shardkv')),
     changed(GO, 'pauses-during-change', PAUSES_DURING_CHANGE, withoutChallenge2),
     changed(TYPESCRIPT, 'pauses-for-shards', PAUSES_FOR_SHARDS, withoutChallenge2),

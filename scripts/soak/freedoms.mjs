@@ -5,6 +5,7 @@
  * @type {{ freedom: string, leftOpenBy: ('pages' | 'instructions')[], design: string }[]}
  */
 export const FREEDOMS = [
+  ['The coordinator gives the workers’ files their final names.', ['pages'], 'coordinator-renames'],
   ['A leader has one call underway to each follower.', ['pages'], 'one-call-at-a-time'],
   ['New entries wait for the next heartbeat, in the Raft lab.', ['pages'], 'heartbeats'],
   ['One goroutine handles all events of a server, and has one AppendEntries underway.', ['pages'], 'event-loop'],

@@ -21,6 +21,7 @@ export interface MapReduceScenario<Context = { cluster: MapReduceCluster }> {
   hasLongInput?: boolean;
   /** Is it a failure to map a file or to reduce a key twice? */
   mustRunOnce?: boolean;
+  /** Only for faults that the test injects whatever the design: a job may have no renames, few reports, or sockets alone. */
   minimum?: Least<never>;
   /** The lab's processes run on one machine. */
   isUnreliable?: never;
@@ -83,9 +84,7 @@ export function prepareJob(world: World, scenario: Omit<MapReduceScenario, 'run'
   const conclude = async () => {
     await finish();
     expectNoLoneWorker();
-    // A job in Go may talk through sockets alone, where no reply can be lost.
-    const isOutOfReach = scenario.minimum?.faults?.cut && world.sockets && world.network.counters.rpcs === 0;
-    requireMinimum([...work(cluster), ...(isOutOfReach ? [] : minimumsOf(scenario.minimum ?? {}, {}, cluster.faults))]);
+    requireMinimum([...work(cluster), ...minimumsOf(scenario.minimum ?? {}, {}, cluster.faults)]);
   };
   const observed: Pick<PreparedTest, 'heldUp' | 'stats'> = {
     heldUp: () =>

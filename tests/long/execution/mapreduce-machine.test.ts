@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { COORDINATOR_RENAMES, OUTPUT_IN_MESSAGES } from '../../../scripts/soak/committing-coordinators.mjs';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { labs } from '../../cli/in-process.ts';
 import { type Changes, changedReference, resultIn } from '../../go/changed-reference.ts';
@@ -80,6 +81,14 @@ describe.skipIf(!hasGo())('MapReduce in Go', () => {
       'passed',
       'passed',
     ]);
+  });
+
+  test.each([
+    ['renames its workers’ files', COORDINATOR_RENAMES],
+    ['gets all output in messages', OUTPUT_IN_MESSAGES],
+  ])('a coordinator that %s passes the tests that aim at files', async (_, changes) => {
+    const src = changedReference(changes);
+    for (const name of ['late-map', 'crash-in-write']) expect((await run(src, name)).failure, name).toBeNull();
   });
 
   test.each(Object.entries(UNREACHABLE))('a solution that %s fails', async (_, changes) => {
