@@ -170,13 +170,7 @@ export class StoreClients<Clerk extends Reader> {
       times: [1, 2, 3],
       happen: () => run.attempt(this.write(this.key)),
     };
-    const fill = (key: string) => this.write(key, this.texts.value().padEnd(FILLER_CHARS, '.'));
-    const snapshot = {
-      what: 'long values fill the log',
-      chance: 0.7,
-      isPossible: () => (cluster.maxRaftState ?? 0) > 1,
-      happen: () => run.attempt(Promise.all(this.otherKeys.map(fill))),
-    };
+    const snapshot = this.#fillingLog();
     if (shards === undefined || !movesShards) return [write, snapshot, groupsRestart(groups)];
     const move = {
       what: 'the key’s shard moves',
@@ -191,6 +185,26 @@ export class StoreClients<Clerk extends Reader> {
       groupsRestart(groups),
       oldRequests(cluster, shards.isStep),
     ];
+  }
+
+  /** Events that all happen. What a snapshot leaves out may matter only while a move is stuck, so clerks write at once. */
+  makeRestartEvents(): DrawnEvent[] {
+    const keys = [this.key, ...this.otherKeys];
+    const write = {
+      what: 'clerks write all keys',
+      happen: () => this.#run.attempt(Promise.all(keys.map((key) => this.write(key)))),
+    };
+    return [this.#fillingLog(), groupsRestart(this.#store.groups), write].map((event) => ({ ...event, chance: 1 }));
+  }
+
+  #fillingLog(): DrawnEvent {
+    const fill = (key: string) => this.write(key, this.texts.value().padEnd(FILLER_CHARS, '.'));
+    return {
+      what: 'long values fill the log',
+      chance: 0.7,
+      isPossible: () => (this.#store.cluster.maxRaftState ?? 0) > 1,
+      happen: () => this.#run.attempt(Promise.all(this.otherKeys.map(fill))),
+    };
   }
 
   /** Lends a clerk that has no operation in progress. */

@@ -29,12 +29,14 @@ export interface ChangeOptions {
   isPlain?: boolean;
   /** True if the controller finishes the change of one that has crashed. */
   recovers?: boolean;
+  /** True if every fault lasts until all servers have restarted from snapshots, and clerks have asked them. */
+  restarts?: boolean;
   /** Other controllers make whole changes meanwhile, or one of them is in the middle of its own. */
   rivals?: 'overtake' | 'race';
 }
 
 /** A controller moves two shards, which may have moved before. The points are its RPCs, also those to the config server. */
-export function oneChange(run: PointRun, { isPlain, recovers, rivals }: ChangeOptions): OneChange {
+export function oneChange(run: PointRun, { isPlain, recovers, restarts, rivals }: ChangeOptions): OneChange {
   const changes = new Changes(run, rivals === 'overtake' ? 0.65 : undefined);
   const { cluster, store } = changes;
   const clients = new StoreClients(store, run);
@@ -76,6 +78,11 @@ export function oneChange(run: PointRun, { isPlain, recovers, rivals }: ChangeOp
       await run.attempt(clients.with((clerk) => clerk.get(clients.key)));
     },
   };
+  const makeEvents = (): DrawnEvent[] => {
+    if (rivals === 'race') return [race];
+    if (restarts) return [...clients.makeRestartEvents(), atFormerOwner];
+    return [...(rivals ? overtaking : []), atFormerOwner, ...clients.makeEvents({ movesShards: !isPlain })];
+  };
   const leaveFormerOwners = async () => {
     if (random.chance(0.3)) await cluster.changed(changes.move());
     await clients.addSleeper();
@@ -87,10 +94,7 @@ export function oneChange(run: PointRun, { isPlain, recovers, rivals }: ChangeOp
   return {
     ...clients.workload,
     changes,
-    events:
-      rivals === 'race'
-        ? [race]
-        : [...(rivals ? overtaking : []), atFormerOwner, ...clients.makeEvents({ movesShards: !isPlain })],
+    events: makeEvents(),
     async setUp() {
       await clients.open();
       await clients.writeAll();
