@@ -8,14 +8,33 @@ export const COUNT_TURN = '__labsTurn';
 export const DISCARD = '__labsDiscard';
 /** The same for the result of a call that serves as a condition. It returns that result. */
 export const CONDITION = '__labsCondition';
+/** The function to which a compiled script passes a variable and its name, before it looks inside that variable. */
+export const USE = '__labsUse';
+/** The function that it calls after an `await` whose result it does not use. */
+export const UNUSED = '__labsUnused';
+
+/** What a method of a student's node has returned. `args` and `result` are JSON. */
+export interface Returned {
+  node: string;
+  method: string;
+  args: string;
+  result: string;
+}
+
+/** A part of a result that is null or missing. Its `path` is empty for the whole result, and else like `.views[0]`. */
+export type AbsentValue = Returned & { path: string; isNull: boolean };
 
 type Primitive = string | number | boolean | null;
+
+/** A result, or the states of one kind of node. */
+export type FromStudent = { kind: 'result'; returned: Returned } | { kind: 'states'; all: (Returned | null)[] };
 
 /** A value of the simulator. `returned` is one of the scenario's own, and `known` has been sent before. */
 export type OurValue =
   | Primitive
   | { kind: 'undefined' }
   | { kind: 'json'; text: string }
+  | FromStudent
   | { kind: 'known' | 'returned' | 'list'; id: number }
   | { kind: 'array'; items: OurValue[]; isFrozen: boolean }
   | { kind: 'function'; id: number; needsLine: boolean }
@@ -58,6 +77,8 @@ export interface Complaint {
   line: number | undefined;
   expected?: string;
   actual?: string;
+  /** Present if the script has thrown because of a student's value. */
+  absent?: AbsentValue | undefined;
 }
 
 /** The functions that the prelude gets with `load`. A scenario that is only listed has no run, and so no `random`. */

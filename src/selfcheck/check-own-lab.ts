@@ -34,12 +34,17 @@ export interface Check {
   summary: string;
   /** The runs that should not have ended as they did. */
   problems: string[];
+  /** Of the solution: the tests in which the checker may give up on a wrong result. */
+  nearLimit?: string[];
 }
 
 interface Play {
+  /** As the progress names it. */
+  id: string;
   seeds?: PlanRequest['seeds'];
   patches?: SourcePatch[];
   rules?: ScheduleRules;
+  rehearsesChecker?: boolean;
 }
 
 /** Tries a lab's solution and stubs unless `isOnlyBugs`, and then its bugs. Runs are judged as in grading. */
@@ -47,27 +52,30 @@ export async function* checkOwnLab(lab: CheckedLab, options: CheckOptions, isOnl
   const { config, jobs, solutionSeeds } = options;
   const { course, limits } = config;
   async function play(code: 'solution' | 'stubs', tests: readonly LabTest[], how: Play): Promise<FinishedRun[]> {
-    const { seeds = options.seeds, patches = [], rules = {} } = how;
+    const { id, seeds = options.seeds, patches = [], rules = {} } = how;
     const entries = [...new Set(tests.map(({ entry }) => entry))];
     const submission = await new TypeScriptSubmission(join(lab.folder, code), {}).load(entries, { patches });
-    const plannedRuns = withSeeds(tests, { course, seed: 1, seeds });
+    const plannedRuns = withSeeds(tests, { course, seed: 1, seeds }).map((each) =>
+      how.rehearsesChecker && each.seed === 1 ? { ...each, variation: { rehearsesChecker: true } } : each,
+    );
     let done = 0;
     const onRun = (): void => {
       done++;
-      options.onProgress(() => `${done} of ${plannedRuns.length} runs`);
+      options.onProgress(() => `${id}: ${done} of ${plannedRuns.length} runs`);
     };
     return runPlan({ submission, plannedRuns, jobs, limits, rules, consoleFd: undefined, judges: true, onRun });
   }
 
   if (!isOnlyBugs && solutionSeeds > 0) {
-    const runs = await play('solution', lab.tests, { seeds: solutionSeeds });
+    const runs = await play('solution', lab.tests, { id: 'solution', seeds: solutionSeeds, rehearsesChecker: true });
     const problems = firstOfEachTest(runs, ['failed', 'undecided']).map(describeRun);
     const summary = `passes ${lab.tests.length - problems.length} of ${lab.tests.length} tests, in ${runs.length} runs`;
-    yield { id: 'solution', isOk: problems.length === 0, summary, problems };
+    const costly = runs.filter(({ run }) => run.isCheckerNearLimit).map(({ plannedRun }) => plannedRun.test.id);
+    yield { id: 'solution', isOk: problems.length === 0, summary, problems, nearLimit: [...new Set(costly)] };
   }
   if (!isOnlyBugs) {
     const graded = lab.tests.filter(({ points }) => points > 0);
-    const runs = await play('stubs', graded, { rules: { endsAtLimits: true } });
+    const runs = await play('stubs', graded, { id: 'stubs', rules: { endsAtLimits: true } });
     const statusesOf = (test: LabTest) =>
       runs.flatMap(({ plannedRun, run }) => (plannedRun.test === test ? run.status : []));
     const unfailed = runs.filter(({ plannedRun }) => verdictOn(statusesOf(plannedRun.test)) !== 'failed');
@@ -77,7 +85,7 @@ export async function* checkOwnLab(lab: CheckedLab, options: CheckOptions, isOnl
   }
   for (const { id, title, test, patches } of lab.bugs) {
     const tests = lab.tests.filter((each) => test === undefined || each.id === test);
-    const runs = await play('solution', tests, { patches, rules: { stopsAt: 'any' } }).catch((error: unknown) => {
+    const runs = await play('solution', tests, { id, patches, rules: { stopsAt: 'any' } }).catch((error: unknown) => {
       if (error instanceof LabsError) error.message = `with the bug ${id}, ${error.message}`;
       throw error;
     });

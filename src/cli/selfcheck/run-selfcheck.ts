@@ -202,6 +202,10 @@ async function checkOwnLabs(
     for await (const check of checkOwnLab({ ...lab, bugs }, options, ids.length > 0)) {
       print(`  ${check.isOk ? chalk.green('✓') : chalk.red('✗')} ${check.id.padEnd(width)}  ${check.summary}`);
       for (const problem of check.problems) print(`      ${problem}`);
+      for (const id of check.nearLimit ?? [])
+        print(
+          `      ${id} comes near the checker’s limit, so wrong code may get no verdict: read more often between its concurrent writes`,
+        );
       checks.push({ lab: name, ...check });
     }
   }

@@ -92,8 +92,8 @@ export class ScheduledRuns {
   get oldest(): RunningTest | undefined {
     const [first] = this.#playing;
     if (first === undefined) return undefined;
-    const [{ virtualMs }, { name, sinceMs }] = first;
-    return { name, realMs: performance.now() - sinceMs, virtualMs };
+    const [{ virtualMs, checkerSteps }, { name, sinceMs }] = first;
+    return { name, realMs: performance.now() - sinceMs, virtualMs, checkerSteps };
   }
 
   /** Ends all runs, and tells where the oldest one stood. It is for a process that is about to end: `run` never returns. */

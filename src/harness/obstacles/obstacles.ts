@@ -132,8 +132,20 @@ function onLinks(world: World): Obstacle[] {
     return isNeeded && !groups.some(({ servers }) => servers.includes(from) && servers.includes(to));
   });
   const poor = pairs.filter(([from, to]) => from.isAlive && to.isAlive && isPoor(world.network.link(from.id, to.id)));
-  const ways = (list: typeof pairs) =>
-    `messages from ${namesOf(list.map(([from]) => from))} to ${namesOf(list.map(([, to]) => to))}`;
+  const ways = (list: typeof pairs) => {
+    const senders = new Set(list.map(([from]) => from));
+    const receivers = new Set(list.map(([, to]) => to));
+    const isMutual = senders.size === receivers.size && [...senders].every((node) => receivers.has(node));
+    if (isMutual) return `messages between ${namesOf([...senders])}`;
+    return `messages from ${namesOf([...senders])} to ${namesOf([...receivers])}`;
+  };
+  const links = poor.map(([from, to]) => world.network.link(from.id, to.id));
+  const harms = [
+    ...(links.some(({ latencyMs, holdProbability }) => latencyMs !== undefined || holdProbability > 0)
+      ? ['delayed']
+      : []),
+    ...(links.some(({ duplicateProbability }) => duplicateProbability > 0) ? ['duplicated'] : []),
+  ];
   const obstacles: Obstacle[] = [
     {
       kind: 'cutLink',
@@ -145,7 +157,7 @@ function onLinks(world: World): Obstacle[] {
     },
     {
       kind: 'poorLink',
-      text: `${ways(poor)} are delayed or duplicated`,
+      text: `${ways(poor)} are ${harms.join(' or ')}`,
       repairs: poor.map(([from, to]) => ({
         kind: 'link-quality',
         from: [from.id],

@@ -6,10 +6,11 @@ import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { expectValue, jsonOf } from '../expect-value.ts';
 import { Mistake } from '../mistake.ts';
 import type { Driver } from '../play/driver.ts';
-import { quoting } from '../play/verdicts.ts';
-import type { Complaint } from '../protocol.ts';
+import { absentValue, quoting } from '../play/verdicts.ts';
+import type { Complaint, Returned } from '../protocol.ts';
 import { checkedComplaint } from '../realms/load-script.ts';
 import { type Definition, expectOperation } from './definition.ts';
+import { OnlyAppends } from './model/only-appends.ts';
 
 /** A call of a node's method. Its list of arguments is JSON. */
 export interface Input {
@@ -23,10 +24,18 @@ export interface Outcome {
   result: string | undefined;
 }
 
+export interface Invariant {
+  id: string;
+  rule: Rule;
+  /** The rule that a state breaks if the invariant cannot read it. */
+  valuesRule: Rule;
+}
+
 /** Calls the functions of a lab's definition in its realm. If one of them has a mistake, the run ends without a verdict. */
 export class LabCode {
   readonly #driver: Driver;
   readonly #outcomes = new Map<string, Outcome>();
+  readonly #onlyAppends = new OnlyAppends();
 
   constructor(driver: Driver) {
     this.#driver = driver;
@@ -47,13 +56,14 @@ export class LabCode {
     });
   }
 
-  /** @param states the JSON of each node's state, by kind. @throws PropertyViolated unless the rule is only a warning. */
-  checkInvariant(id: string, rule: Rule, states: ReadonlyMap<string, readonly (string | undefined)[]>): void {
+  /** @param states by kind; null for a node that has none. @throws PropertyViolated unless the broken rule is only a warning. */
+  checkInvariant({ id, rule, valuesRule }: Invariant, states: ReadonlyMap<string, (Returned | null)[]>): void {
     const driver = this.#driver;
-    const lists = [...states].map(([kind, all]) => [kind, all.map((text) => text && driver.json(text))]);
+    const lists = [...states].map(([kind, all]) => [kind, driver.fromStudent({ kind: 'states', all })]);
     const given = driver.strict('the argument of an invariant', Object.fromEntries(lists));
-    const onFailure = ({ message, expected = '', actual = '' }: Complaint): void =>
+    const onFailure = ({ message, expected = '', actual = '', absent }: Complaint): void =>
       goingOn(driver.world, () => {
+        if (absent) throw absentValue(valuesRule, absent);
         const words = { message: quoting('an invariant', message), expected, actual };
         throw new PropertyViolated(rule, { kind: 'assertion', ...words, cause: 'assertion' });
       });
@@ -74,7 +84,10 @@ export class LabCode {
     return this.#read(this.#definition.model?.steps[method], values, (step) => {
       const where = `model.steps.${method}`;
       expectValue(step instanceof Object && 'state' in step, `{ state, result } from ${where}`, step);
-      return { state: jsonOf(step.state, where), result: 'result' in step ? jsonOf(step.result, where) : undefined };
+      const result = 'result' in step ? jsonOf(step.result, where) : undefined;
+      const outcome = { state: jsonOf(step.state, where), result };
+      if (this.#definition.model?.onlyAppends) this.#onlyAppends.expectStep(state, { method, args }, outcome);
+      return outcome;
     });
   }
 
@@ -91,7 +104,7 @@ export class LabCode {
       if (Array.isArray(answer)) return read(answer[0]);
       const complaint = checkedComplaint(answer as Complaint);
       line = complaint.line ?? line;
-      if (onFailure && complaint.expected !== undefined) return onFailure(complaint);
+      if (onFailure && (complaint.expected ?? complaint.absent) !== undefined) return onFailure(complaint);
       throw new Mistake(complaint.message || 'it has ended', complaint.hint);
     } catch (error) {
       return driver.abort(error, line);

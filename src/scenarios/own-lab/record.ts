@@ -20,6 +20,7 @@ const RULES: Record<(typeof OUR_RULES)[number], LabRule<unknown>> = {
     sentence: 'a call that a test waits for returns in time',
     hint: 'a lost request or reply is not retried; a node waits for one that is down',
   },
+  'complete-values': { sentence: 'a result or a state has every field that the lab reads' },
   linearizability: { sentence: linearizability.sentence },
 };
 

@@ -10,6 +10,7 @@ import { CHECKED_OPERATIONS, oneAtATime } from '../verbs/lab-verbs.ts';
 import { setupOf } from '../verbs/setup.ts';
 import { OwnCluster } from './cluster.ts';
 import { LabCode } from './lab-code.ts';
+import { ruleOf } from './record.ts';
 
 /** The cluster of a test that a lecturer has written. */
 export function ownLabSetup(driver: Driver, lab: DeclaredLab, options: UserScenario['options']): Setup {
@@ -20,19 +21,23 @@ export function ownLabSetup(driver: Driver, lab: DeclaredLab, options: UserScena
     crashable: cluster.servers,
     ...(lab.limits?.testMs !== undefined && { limitMs: lab.limits.testMs }),
     probe: async () => {},
-    judge: () => cluster.expectLinearizable(),
+    judge: () => cluster.judge(),
     counts: () => ({ operations: cluster.history.completed }),
   });
   const { handles, waits } = setup.context;
   // Only the lab's author knows which faults correct code has to get past.
   waits.excusesHangs = false;
+  driver.valuesRule = ruleOf(lab, 'complete-values');
 
   async function perform(call: Call, node: SimNode, args: string): Promise<unknown> {
     const answer = cluster.call(node, { method: call.verb, args });
     const lastingFault = () => (isPaused(node) ? `${node.spec.name} is paused` : undefined);
     const result = await waits.patiently(call, { attempt: () => cluster.soon(answer, node), lastingFault });
     if (node.spec.isClient && cluster.history.completed <= CHECKED_OPERATIONS) cluster.expectLinearizable();
-    return result && driver.json(result);
+    return (
+      result &&
+      driver.fromStudent({ kind: 'result', returned: { node: node.spec.name, method: call.verb, args, result } })
+    );
   }
 
   function remote(node: SimNode, methods: readonly string[] = []): object {

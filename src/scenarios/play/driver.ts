@@ -1,12 +1,13 @@
 import { shownLine } from '../../base/shown-text.ts';
+import type { Rule } from '../../contract/contract.ts';
 import type { World } from '../../harness/world.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import type { ScenarioLine, UserScenario } from '../../testkit/lab-test/user-scenario.ts';
 import { loopGuard, Mistake } from '../mistake.ts';
-import type { Complaint, OpenRealm } from '../protocol.ts';
+import type { Complaint, FromStudent, OpenRealm } from '../protocol.ts';
 import { Bridge, type ScenarioPromise } from '../realms/bridge.ts';
 import { type LoadedScript, loadScript, sourceOf } from '../realms/load-script.ts';
-import { brokenScenario, failedAssertion, quoting } from './verdicts.ts';
+import { absentValue, brokenScenario, failedAssertion, quoting } from './verdicts.ts';
 
 /** The most calls at one instant. Their events stay below the number at which the servers are said to be spinning. */
 const CALLS_MAX = 5_000;
@@ -29,6 +30,8 @@ export class Driver {
   overruling: { error: Error; line: number | undefined } | undefined;
   /** Present once a script has been loaded that defines a lab. */
   lab: LoadedScript['lab'];
+  /** The rule that a student's null or missing field breaks if the script trips over it. */
+  valuesRule: Rule | undefined;
   readonly #scenario: UserScenario;
   readonly #countCall: () => void;
   #isOver = false;
@@ -151,6 +154,11 @@ export class Driver {
     return this.bridge.offer({}, { kind: 'json', text });
   }
 
+  /** Offers values of a student's nodes. The realm follows what the script reads of them. */
+  fromStudent(values: FromStudent): object {
+    return this.bridge.offer({}, values);
+  }
+
   /** Throws an error of a lab's invariant or model, which may run in a node's step, or after the scenario has ended. */
   abort(error: unknown, line?: number): never {
     this.#endedAt = sourceOf(this.#scenario.script, line) ?? this.line;
@@ -182,8 +190,9 @@ export class Driver {
     return scenarios;
   }
 
-  #onComplaint({ message, hint, line, expected, actual = '' }: Complaint): void {
+  #onComplaint({ message, hint, line, expected, actual = '', absent }: Complaint): void {
     if (this.overruling) this.end(this.overruling.error, this.overruling.line);
+    else if (absent && this.valuesRule) this.end(absentValue(this.valuesRule, absent), line);
     else if (expected === undefined) this.end(new Mistake(message, hint), line);
     else
       this.end(

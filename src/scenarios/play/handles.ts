@@ -40,14 +40,13 @@ export class Handles {
     return node;
   }
 
-  /** The same for a list, which must not be empty. */
+  /** The same for a list. It may be empty, since a solution may decide how many nodes are down. */
   nodesOf(handles: unknown, noun: string = 'node', among?: readonly SimNode[]): SimNode[] {
     expectValue(Array.isArray(handles), `an array of ${noun}s`, handles);
-    expectValue(handles.length > 0, `at least one ${noun}`, handles);
     return handles.map((handle) => this.nodeOf(handle, `a ${noun}`, among));
   }
 }
 
 export function namesOf(nodes: readonly SimNode[]): string {
-  return nodes.map(({ spec }) => spec.name).join(', ');
+  return nodes.map(({ spec }) => spec.name).join(', ') || 'nobody';
 }

@@ -1,11 +1,12 @@
 import { scenarioPasses } from '../../contract/all-labs.ts';
-import type { Property } from '../../contract/contract.ts';
+import type { Property, Rule } from '../../contract/contract.ts';
 import { delaysMessages } from '../../harness/holds.ts';
 import type { World } from '../../harness/world.ts';
 import { Inconclusive, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { isOfLiveness } from '../../testkit/lab-test/hangs.ts';
-import type { Words } from '../../testkit/lab-test/observations/queries.ts';
+import { cut, type Words } from '../../testkit/lab-test/observations/queries.ts';
 import { Mistake } from '../mistake.ts';
+import type { AbsentValue } from '../protocol.ts';
 
 export const SCENARIO_WORKS: Property = {
   name: 'the test works',
@@ -34,6 +35,17 @@ export function failedAssertion({ variation, isFaultFree }: World, words: Words)
   if (isFaultFree || variation.omittedFaults?.length || delaysMessages(variation))
     return brokenScenario(new Mistake('this run changes the faults that an assertion may count on'));
   return new PropertyViolated(scenarioPasses, { kind: 'assertion', ...words, cause: 'assertion' });
+}
+
+/** The lab's code has thrown because of a student's null or missing field. */
+export function absentValue(rule: Rule, { args, result, ...absent }: AbsentValue): PropertyViolated {
+  return new PropertyViolated(rule, {
+    kind: 'absent-value',
+    ...absent,
+    args: cut(args),
+    result: cut(result),
+    cause: 'assertion',
+  });
 }
 
 const REMEDY = 'end that fault first, or use completes() for an operation that may hang';

@@ -2,6 +2,7 @@ import { define } from '../../harness/nodes/prelude/define.ts';
 import { Mistake } from '../mistake.ts';
 import { type Complaint, SCRIPT_NAME } from '../protocol.ts';
 import { assertionDetails, impossibleComparison, isAssertion, showValue } from './assertions.ts';
+import { StudentValues } from './student-values.ts';
 
 const FRAME = new RegExp(`${SCRIPT_NAME}:(\\d+)`, 'g');
 const SEARCHES = ['every', 'filter', 'find', 'findIndex', 'findLast', 'findLastIndex', 'some'] as const;
@@ -33,6 +34,7 @@ export class Call<Result = unknown> extends Promise<Result> {
 export class Awaits {
   sourceLines: readonly number[] = [];
   isOfLab = false;
+  readonly studentValues = new StudentValues();
   readonly #calls: Call[] = [];
   /** The calls of the scenario's own async functions that are still running, and that nothing can await. */
   readonly #floating = new Set<Error>();
@@ -122,7 +124,10 @@ export class Awaits {
     const line = this.lineOf(thrown);
     if (thrown instanceof Mistake) return { message: thrown.message, hint: thrown.hint, line };
     if (!(thrown instanceof Error)) return { message: `it threw ${showValue(thrown)}`, hint: '', line };
-    if (!isAssertion(thrown)) return { message: `${thrown.name}: ${thrown.message}`, hint: '', line };
+    if (!isAssertion(thrown)) {
+      const absent = thrown instanceof TypeError && !this.#misuse ? this.studentValues.culprit : undefined;
+      return { message: `${thrown.name}: ${thrown.message}`, hint: '', line, absent };
+    }
     if (this.#misuse) return this.#misuse;
     const [floating] = isOutsideOfBody ? [] : this.#floating;
     if (floating !== undefined) {

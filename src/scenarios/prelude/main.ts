@@ -2,7 +2,7 @@
 
 import { define } from '../../harness/nodes/prelude/define.ts';
 import { Mistake } from '../mistake.ts';
-import { CONDITION, DISCARD, type Operation, type Services } from '../protocol.ts';
+import { CONDITION, DISCARD, type Operation, type Services, UNUSED, USE } from '../protocol.ts';
 import { Awaits, type Call } from './awaits.ts';
 import { type Condition, Conditions } from './conditions.ts';
 import { installGlobals } from './globals.ts';
@@ -36,6 +36,8 @@ export function createPrelude(send: (text: string) => string, script: () => void
       installGlobals({ ...services, defineLab }, { hasBegun: () => hasBegun, nowMs: () => stubs.nowMs });
       define(globalThis, DISCARD, (result: unknown) => hasBegun && awaits.onDiscarded(result));
       define(globalThis, CONDITION, (result: unknown) => awaits.asCondition(result));
+      define(globalThis, USE, (value: unknown, name: string) => awaits.studentValues.onUse(value, name));
+      define(globalThis, UNUSED, () => awaits.studentValues.onUnusedResult());
       awaits.watchPromises();
       script();
     },

@@ -61,6 +61,10 @@ export class Stubs {
         return undefined;
       case 'json':
         return parse(value.text);
+      case 'result':
+        return this.#awaits.studentValues.result(value.returned);
+      case 'states':
+        return this.#awaits.studentValues.states(value.all);
       case 'known':
         return this.#stubs[value.id];
       case 'returned':

@@ -1,7 +1,16 @@
 import { inspect } from 'node:util';
 import { HarnessBug } from '../../base/assert.ts';
 import { Mistake } from '../mistake.ts';
-import type { OpenRealm, Operation, OurValue, Realm, TheirValue, ToScenario, VerbRequest } from '../protocol.ts';
+import type {
+  FromStudent,
+  OpenRealm,
+  Operation,
+  OurValue,
+  Realm,
+  TheirValue,
+  ToScenario,
+  VerbRequest,
+} from '../protocol.ts';
 
 /** Stands for a promise in the scenario's realm. */
 export class ScenarioPromise {
@@ -22,6 +31,7 @@ type Form =
   | { kind: 'object'; noun: string }
   | { kind: 'call'; verb: string }
   | { kind: 'json'; text: string }
+  | FromStudent
   | { kind: 'list' | 'needs-line' };
 
 interface BridgeOwner {
@@ -118,7 +128,7 @@ export class Bridge {
     const reference = this.#references.get(value);
     if (reference !== undefined) return reference;
     const form = this.#forms.get(value);
-    if (form?.kind === 'json') return form;
+    if (form?.kind === 'json' || form?.kind === 'result' || form?.kind === 'states') return form;
     if (form === undefined && Array.isArray(value))
       return { kind: 'array', items: value.map((item) => this.#encode(item)), isFrozen: Object.isFrozen(value) };
     const id = this.#sent.size;

@@ -70,12 +70,20 @@ export function sourceOf({ lines }: ScenarioScript, line: number = 0): ScenarioL
 }
 
 export function checkedComplaint(complaint: Partial<Complaint> | null): Complaint {
-  const { message, hint, line, expected, actual } = complaint ?? {};
+  const { message, hint, line, expected, actual, absent } = complaint ?? {};
   return {
     message: textOf(message),
     hint: textOf(hint),
     line: typeof line === 'number' ? line : undefined,
     ...(expected !== undefined && { expected: textOf(expected), actual: textOf(actual) }),
+    absent: absent && {
+      node: textOf(absent.node),
+      method: textOf(absent.method),
+      args: textOf(absent.args),
+      result: textOf(absent.result),
+      path: textOf(absent.path),
+      isNull: absent.isNull === true,
+    },
   };
 }
 

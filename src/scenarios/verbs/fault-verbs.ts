@@ -114,9 +114,12 @@ export function networkVerbs(context: Context): Network {
 
 function allSides(sides: SimNode[][], servers: readonly SimNode[]): SimNode[][] {
   const named = sides.flat();
-  if (named.length === 0) throw new Mistake('partition() has no side', 'name one, as in partition([leader])');
+  if (sides.length === 0) throw new Mistake('partition() has no side', 'name one, as in partition([leader])');
   const twice = named.find((node, at) => named.indexOf(node) !== at);
   if (twice !== undefined) throw new Mistake(`partition() names ${twice.spec.name} twice`);
   const rest = servers.filter((server) => !named.includes(server));
-  return largestLast(rest.length === 0 ? sides : [...sides, rest], servers);
+  return largestLast(
+    [...sides, rest].filter(({ length }) => length > 0),
+    servers,
+  );
 }

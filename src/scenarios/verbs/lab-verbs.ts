@@ -30,6 +30,11 @@ const version = checked(
   (given) => Number.isSafeInteger(given) && Number(given) >= 0,
 );
 
+const someServers: Kind = (given, scope) => {
+  expectValue(!Array.isArray(given) || given.length > 0, 'at least one server', given);
+  return servers(given, scope);
+};
+
 const atOnce: Verb['waits'] = (begin) => begin();
 
 /** The verbs that only some labs have. */
@@ -45,7 +50,7 @@ export const OWN_VERBS: Table<OwnVerbs> = {
   state: { takes: [server], waits: atOnce },
   submit: { takes: [awakeServer, text('command')], waits: atOnce },
   agree: {
-    takes: [text('command'), optional(servers)],
+    takes: [text('command'), optional(someServers)],
     waits: (begin, { context: { waits, faults }, call, args: [, named] }) =>
       waits.patiently(call, { attempt: begin(), lastingFault: () => faults.lackOfMajority(named) }),
   },

@@ -22,7 +22,7 @@ export interface DeclaredLab {
   title: string;
   nodes: Readonly<Record<string, { make: string; methods?: readonly string[]; count: number }>>;
   clerk?: { make: string; methods?: readonly string[] };
-  model?: { initial: unknown; isPerKey?: boolean; reads?: readonly [string, ...unknown[]][] };
+  model?: { initial: unknown; isPerKey?: boolean; onlyAppends?: boolean; reads?: readonly [string, ...unknown[]][] };
   rules?: Readonly<Record<string, Omit<LabRule<unknown>, 'invariant'> & { invariant?: unknown }>>;
   parts: Readonly<Record<string, LabPart<Record<string, unknown>>>>;
   limits?: { testMs?: number };

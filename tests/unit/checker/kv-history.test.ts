@@ -40,7 +40,7 @@ test('a watchdog is told when a check begins and ends, so that no student is cha
   const history = new KvHistory();
   history.return(history.call('a', { op: 'get', key: 'k' }, 5), 'unwritten', 6);
   const told: boolean[] = [];
-  watchChecks((isChecking) => told.push(isChecking));
+  watchChecks({ onCheck: (isChecking) => told.push(isChecking), onProgress() {} });
   const { outcome } = checkLinearizable(kvModel, history.operations());
   watchChecks(undefined);
   expect(outcome).toBe('illegal');

@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs';
 import { afterAll, describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { TestRunner } from '../../../src/execution/test-runner.ts';
-import { expectModel } from '../../../src/scenarios/own-lab/cluster.ts';
 import { entryOf } from '../../../src/scenarios/own-lab/record.ts';
 import { scenarioTest } from '../../../src/scenarios/with-scenarios.ts';
 import { TypeScriptSubmission } from '../../../src/submission/typescript/typescript-submission.ts';
@@ -144,6 +143,89 @@ describe('a lab’s own test', () => {
   });
 });
 
+describe('a student’s bad value', () => {
+  const STATE = '({ promised: slots.a?.promised ?? 0 })';
+  const READ = 'state.promised >=';
+  const ask = 'const state = await cluster.nodes.acceptor[0].state(); await cluster.sleep(1);';
+  const bugs = new Map();
+  const giving = (value) => bugs.get(value) ?? bugs.set(value, [STATE, value]).get(value);
+
+  test.for([
+    ['{}', 'state() must return the state, but returns undefined'],
+    ['({ promised: 0, seen: [new Set([1])] })', 'the result of state() is not JSON: seen[0] is a Set'],
+    ['new Map()', 'the result of state() is not JSON: the whole value is a Map'],
+  ])('fails where it leaves the node: %s', async ([value, message]) => {
+    const { status, failure } = await play({ body: ask, bug: giving(value) });
+    expect([status, failure.message]).toEqual(['crashed', expect.stringContaining(message)]);
+  });
+
+  test('fails as the result of a method that waits', async () => {
+    const bug = ['latest?.accepted ? latest.value : own', 'own; return new Set()'];
+    const { status, failure } = await play({ body: "await cluster.clerk().propose('a', 'x');", bug });
+    expect([status, failure.message]).toEqual(['crashed', expect.stringContaining('propose() is not JSON')]);
+  });
+
+  const HOLES = '({ promised: 0, none: null, list: [null] })';
+  test.for([
+    ['null', READ, 'nothing (undefined or null)'],
+    [HOLES, 'state.none.length >=', 'a result whose none is null'],
+    [HOLES, 'state.locked.includes(1) >=', 'a result without locked'],
+    [HOLES, '[...state.locked] >=', 'a result without locked'],
+    [HOLES, 'Object.keys(state.none) >=', 'a result whose none is null'],
+    [HOLES, 'state.list.map(({ id }) => id) >=', 'a result whose list[0] is null'],
+    [HOLES, '(({ locked, promised }) => promised + locked.length)(state) >=', 'a result without locked'],
+  ])('fails if an invariant trips over it: %s, %s', async ([value, read, words]) => {
+    const { status, failure } = await play({ body: ask, bug: giving(value), change: [READ, read] });
+    expect([status, failure.rule, failure.scenario.line]).toEqual(['failed', 'register.complete-values', lineOf(READ)]);
+    expect(failure.message).toBe(`state() of acceptor 0 returned ${words}, which the lab cannot read`);
+  });
+
+  test.for([
+    ['null', 'await cluster.clerk().propose("a", "x"); state.promised;', 'failed'],
+    ['null', 'const { promised } = state;', 'failed'],
+    [HOLES, 'const { none } = state; await cluster.sleep(1); none.length;', 'failed'],
+    [HOLES, 'const own = {}; if (state.none === null) own.list.length;', 'inconclusive'],
+    [HOLES, 'if (!state.locked) cluster.nodes.acceptor[7].name;', 'inconclusive'],
+    [HOLES, 'if (state.none === null) misspelled();', 'inconclusive'],
+    [HOLES, 'state.locked; state.promised.includes(1);', 'inconclusive'],
+    [HOLES, 'assert.deepEqual(structuredClone(state), { promised: 0, none: null, list: [null] });', 'passed'],
+  ])('is told from a test’s own mistake: %s, %s', async ([value, body, status]) => {
+    const change = ['if (state === undefined) continue;', 'continue;'];
+    expect((await play({ body: ask + body, bug: giving(value), change })).status).toBe(status);
+  });
+
+  test('is not blamed for the state of a node that is down', async () => {
+    const change = ['if (state === undefined) continue;', 'if (state.locked) continue;'];
+    expect((await play({ body: ask, change })).failure.cause).toBe('broken-scenario');
+  });
+});
+
+test('verbs accept an empty list', async () => {
+  const body = `for (const verb of ['crash', 'restart', 'pause', 'resume']) cluster[verb](...[]);
+    cluster.partition([]);
+    cluster.partition([], cluster.nodes.acceptor.slice(2));
+    cluster.changeLinks({ latencyMs: [1, 2] }, [], []);
+    cluster.drop({ from: [] });
+    await cluster.clerk().propose('a', 'x');`;
+  expect((await play({ body })).failure).toBeNull();
+});
+
+test('a failure names only the changes of links that the test has made', async () => {
+  const { failure } = await play({ body: 'cluster.changeLinks({ latencyMs: [1, 2] }); assert.fail();' });
+  expect(failure.faults).toBe('messages between acceptor 0, acceptor 1, acceptor 2 are delayed');
+});
+
+test('a wrong onlyAppends is the lab’s mistake, also with correct code', async () => {
+  const { status, failure } = await play({
+    name: 'random-faults',
+    change: ['isPerKey', 'onlyAppends: true, isPerKey'],
+  });
+  expect([status, failure.message]).toEqual([
+    'inconclusive',
+    expect.stringContaining('the model has onlyAppends, but'),
+  ]);
+});
+
 describe.for(['random-faults', 'every-point'])('the added test %s', (name) => {
   test('passes the solution', async () => {
     expect((await play({ name })).failure).toBeNull();
@@ -185,32 +267,4 @@ test('a record tells the clerks of a lab from its servers', async () => {
   const mine = scenarioTest({ ...scenarios.find(({ name }) => name.endsWith('/mine')), script, lab });
   const { record } = (await runner.run({ test: mine, seed: 1 }, 'record')).observations;
   expect(record.nodes.map(({ kind }) => kind)).toEqual(['server', 'server', 'server', 'client']);
-});
-
-test('a checker that runs out of steps blames no right result, and omits no allowed one without saying so', () => {
-  const lab = { name: 'sum', title: 'A sum', nodes: {}, parts: {}, model: { initial: 0 } };
-  const code = {
-    step(before, { args }) {
-      const sum = String(Number(before) + JSON.parse(args)[0]);
-      return { state: sum, result: sum };
-    },
-  };
-  const metadata = { event: 1, node: { id: 0, spec: { name: 'server' } } };
-  const add = (amount, sum, returnAt) => {
-    const input = { method: 'add', args: `[${amount}]` };
-    return { clientId: `clerk ${amount}`, input, output: `${sum}`, callAt: 0, returnAt, metadata };
-  };
-  // The wrong result comes first, while the others are pending and may have taken effect in any order.
-  const calls = [add(0, -1, 1), ...[1, 2, 4, 8, 16].map((amount) => add(amount, 2 * amount - 1, 1 + amount))];
-  const kinds = new Set();
-  for (let maxSteps = 1; maxSteps < 3_000; maxSteps *= 2) {
-    try {
-      expectModel(calls, lab, code, { maxSteps });
-    } catch ({ details: { observation } }) {
-      kinds.add(observation?.kind);
-      if (observation?.kind !== 'wrong-result') continue;
-      expect([observation.node, observation.allowed.at(-1)]).toEqual(['clerk 0', '…']);
-    }
-  }
-  expect([...kinds]).toEqual([undefined, 'not-linearizable', 'wrong-result']);
 });

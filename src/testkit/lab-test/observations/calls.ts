@@ -133,6 +133,20 @@ export const RESULT_FORMS = {
   },
 } satisfies Record<string, Form>;
 
+/** An argument of an earlier call, as JSON, that a result has more or less often than a right one. */
+export interface Miscount {
+  item: string;
+  times: number;
+  rightTimes: number;
+}
+
+function showMiscount({ item, times, rightTimes }: Miscount): string {
+  const often = (count: number) => ['once', 'twice'][count - 1] ?? `${count} times`;
+  return times === 0
+    ? `a result that lacks ${item}`
+    : `a result that has ${item} ${often(times)} instead of ${often(rightTimes)}`;
+}
+
 export const CALLS = {
   'call-waits': kind<NamedCall & { sinceMs: number; nowMs: number; withinMs: number }>({
     words: ({ node, sinceMs, nowMs, withinMs, ...call }) => ({
@@ -152,9 +166,9 @@ export const CALLS = {
   }),
 
   /** `allowed`: the right results, as JSON. */
-  'wrong-result': kind<ReturnedCall & { allowed: readonly string[] }>({
+  'wrong-result': kind<ReturnedCall & { allowed: readonly string[]; miscount?: Miscount }>({
     words: (seen) => ({
-      message: `${aCall(seen.method)} returned the wrong result`,
+      message: `${aCall(seen.method)} returned ${seen.miscount ? showMiscount(seen.miscount) : 'the wrong result'}`,
       expected: seen.allowed.join(' or '),
       actual: showReturn(seen),
     }),
@@ -170,6 +184,26 @@ export const CALLS = {
     },
     holdsIn: (seen, run) =>
       returnsOf(seen, run).some(({ result }) => isCut(result) || !RESULT_FORMS[seen.form].fits(JSON.parse(result))),
+  }),
+
+  /** A lab's code has thrown when it read the part of a result at `path`, which is empty for the whole result. */
+  'absent-value': kind<ReturnedCall & { path: string; isNull: boolean }>({
+    words: ({ node, method, result, path, isNull }) => {
+      const field = path.replace(/^\./, '');
+      const part = isNull ? `a result whose ${field} is null` : `a result without ${field}`;
+      return {
+        message: `${method}() of ${node} returned ${path === '' ? showReturned('null') : part}, which the lab cannot read`,
+        expected: path === '' ? 'a result' : `a value for ${field}`,
+        actual: result,
+      };
+    },
+    holdsIn: (seen, run) =>
+      returnsOf(seen, run).length > 0 ||
+      run.record.steps.some(
+        ({ node, observes = [] }) =>
+          run.name(node) === seen.node &&
+          observes.some(({ value }) => isResult(seen.result, run.record.texts[value] ?? '')),
+      ),
   }),
 
   'returned-while-down': kind<NamedCall & { result?: string; down: readonly NodeName[] }>({
