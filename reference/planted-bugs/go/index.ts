@@ -87,4 +87,33 @@ export const GO_BUGS: readonly LabBug[] = [
       },
     ],
   },
+  {
+    id: 'G07',
+    name: 'applier-counts-twice',
+    part: 'raft/snapshots',
+    bug: 'Snapshot moves lastApplied up to its index, and the applier counts the same entry again after its send.',
+    rule: 'Figure 2, all servers: lastApplied is incremented once for each entry that is applied',
+    scenario: 'raft/snapshots/snapshot-basic',
+    expected: ['apply order'],
+    patches: [
+      {
+        file: 'src/raft/raft.go',
+        find: '\t\t\trf.lastApplied++\n\t\t\tmsg = ApplyMsg{CommandValid: true, Command: rf.log.at(rf.lastApplied).Command, CommandIndex: rf.lastApplied}\n',
+        replace: `\t\t\tindex := rf.lastApplied + 1
+\t\t\tmsg = ApplyMsg{CommandValid: true, Command: rf.log.at(index).Command, CommandIndex: index}
+\t\t\trf.mu.Unlock()
+\t\t\trf.applyCh <- msg
+\t\t\trf.mu.Lock()
+\t\t\trf.lastApplied++
+\t\t\tcontinue
+`,
+      },
+      {
+        file: 'src/raft/snapshot.go',
+        find: '\t\trf.log.compact(index, rf.log.term(index))\n',
+        replace:
+          '\t\trf.log.compact(index, rf.log.term(index))\n\t\tif rf.lastApplied < index {\n\t\t\trf.lastApplied = index\n\t\t}\n',
+      },
+    ],
+  },
 ];

@@ -8,7 +8,7 @@ import { expectSmallStates, type Interruption, ROUNDS, ROUNDS_LIMITS, snapshotRo
 export const tests = new TestList(RAFT, 'raft/snapshots', {
   goName: 'Test<name><part>',
   takesSnapshots: true,
-  submitsNumbers: true,
+  hasCourseService: true,
   omittedChecks: [],
 });
 

@@ -39,6 +39,7 @@ func oneIn(count uint64) bool { return draw(count) == 0 }
 
 // Yield is put behind every send that can block: the receiver goes on at once, as on a machine with more than one core.
 func Yield() {
+	stayBehind()
 	if box.drawsOrder == 0 || oneIn(2) {
 		runtime.Gosched()
 	}

@@ -22,6 +22,7 @@ type options struct {
 	Me             int
 	AwaitApply     bool
 	TakesSnapshots bool
+	PromptInterval int
 }
 
 func main() { node.Serve(start) }
@@ -54,7 +55,11 @@ type conditional interface {
 // apply is both of the course's readers. The one without snapshots ignores them, and takes any index below 1.
 func apply(n *node.Node, rf *raftServer, applyCh chan applyMsg, o options) {
 	mindsIndex := o.TakesSnapshots && !node.SkipsOldCommands.Holds()
-	for m := range applyCh {
+	for {
+		m, wasWaiting, isOpen := receive(applyCh)
+		if !isOpen {
+			return
+		}
 		if snapshot := labrpc.ReadSnapshot(m); snapshot != nil && o.TakesSnapshots {
 			c, asks := (*rf).(conditional)
 			if !asks || node.InstallsWithoutAsking.Holds() || c.CondInstallSnapshot(snapshot.Term, snapshot.Index, snapshot.Data) {
@@ -65,9 +70,30 @@ func apply(n *node.Node, rf *raftServer, applyCh chan applyMsg, o options) {
 			if index < 0 {
 				panic(fmt.Sprintf("an ApplyMsg has the CommandIndex %d, but the first entry is at index 1", index))
 			}
+			if wasWaiting && o.snapshotsAtOnce(index) {
+				node.MayOvertakeSender()
+			}
 			n.Apply(index, commandJSON(m.Command), o.AwaitApply)
+			node.ReleaseSender()
 		}
 	}
+}
+
+// receive also tells whether the sender was there first.
+func receive(applyCh chan applyMsg) (m applyMsg, wasWaiting, isOpen bool) {
+	select {
+	case m, isOpen = <-applyCh:
+		return m, true, isOpen
+	default:
+		m, isOpen = <-applyCh
+		return m, false, isOpen
+	}
+}
+
+// snapshotsAtOnce tells whether the course's tester calls Snapshot straight after it has received this index. A server
+// with its own process first waits for an RPC to the tester, so the sender always goes on before that call.
+func (o options) snapshotsAtOnce(index int) bool {
+	return o.PromptInterval > 0 && (index+1)%o.PromptInterval == 0 && !node.HasOwnProcesses.Holds()
 }
 
 // commandJSON is the inverse of what call makes of a command.
@@ -93,6 +119,7 @@ func call(rf raftServer, snapshot snapshotFunction, method string, args []interf
 		term, isLeader := rf.GetState()
 		return fmt.Sprintf(`{"term":%d,"isLeader":%t}`, term, isLeader)
 	case "snapshot":
+		node.ReleaseSender()
 		snapshot(args[0].(int), []byte(args[1].(string)))
 		return "null"
 	}
