@@ -16,7 +16,6 @@ export function scriptedTest(
     title: options.title ?? name.slice(partOf(name).length + 1).replaceAll('-', ' '),
     points,
     isExtra: kind === 'scenario',
-    omittedChecks: ['learned messages'],
     faults: options.unreliable ? ['unreliable network'] : [],
     ...ofLab,
     scenario,

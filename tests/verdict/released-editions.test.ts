@@ -21,7 +21,7 @@ function todaysMarking() {
       .sort()
       .map((name) => readFileSync(join(DIGESTS, name), 'utf8').split(/\r?\n/)),
     points: COURSES.map(({ parts }) => parts.map(({ points, challenges, seeds }) => ({ points, challenges, seeds }))),
-    tests: COURSES.map(({ tests }) => tests.map(({ id, isExtra, omittedChecks }) => ({ id, isExtra, omittedChecks }))),
+    tests: COURSES.map(({ tests }) => tests.map(({ id, isExtra }) => ({ id, isExtra }))),
     clauses: CONTRACTS.flatMap(({ faults, inputs, rules }) => [...faults, ...inputs, ...rules]).map(
       ({ id, weights, inShortRuns, narrows }) => ({ id, weights, inShortRuns, narrows: narrows?.id }),
     ),

@@ -6,6 +6,7 @@ import { agreement, termMonotonic } from '../../src/contract/raft.ts';
 import { exactlyOnce } from '../../src/contract/services.ts';
 import { definedTest } from '../../src/labs/registry.ts';
 import { judgeRun, type PlayRun } from '../../src/verdict/run-rulings.ts';
+import { byCoursePages } from '../by-course-pages.ts';
 import { runReference } from '../scenario/services/run-scenario.ts';
 import { outcomeOf } from './builders.ts';
 
@@ -19,8 +20,11 @@ async function judgedIn(year: number, bugId: string) {
     ...(await runReference(test, patches, variation)),
     durationMs: 0,
   });
-  const labTest = { ...definedTest(known(scenario, 'scenario')), omittedChecks: ['instructions'] as const };
-  const plannedRun = { test: labTest, seed: 1, variation: { year } };
+  const plannedRun = {
+    test: byCoursePages(definedTest(known(scenario, 'scenario')), year),
+    seed: 1,
+    variation: { year },
+  };
   const run = await judgeRun(plannedRun, await play(plannedRun), play);
   const findings = run.findings?.map(({ reason, rule }) => ({ reason, rule }));
   return { outcome: outcomeOf(run), rule: run.failure?.rule, findings };

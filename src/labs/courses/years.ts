@@ -63,8 +63,6 @@ export const YEARS: readonly Course[] = [
   defineCourse('2022', '6.824 (2022)', PARTS_UNTIL_2023),
   defineCourse('2024', '6.5840 (2024)', PARTS_OF_2024),
   // The two tests of the lock that the course has added in 2026 are extra tests.
-  withLaterTests(defineCourse('2025', '6.5840 (2025)', PARTS_SINCE_2025), ['2/reliable-basic', '2/reliable-nested'], {
-    omittedChecks: [],
-  }),
+  withLaterTests(defineCourse('2025', '6.5840 (2025)', PARTS_SINCE_2025), ['2/reliable-basic', '2/reliable-nested']),
   defineCourse('2026', '6.5840 (2026)', PARTS_SINCE_2025),
 ];

@@ -1,4 +1,3 @@
-import { OMITTABLE_CHECKS } from '../../harness/omittable-checks.ts';
 import type { Limits } from '../../harness/simulation/budget.ts';
 import type { World } from '../../harness/world.ts';
 import { DESPITE_LOSSES } from './hangs.ts';
@@ -49,7 +48,6 @@ export function defineTest<LabScenario>(lab: Lab<LabScenario>, definition: Named
     points,
     isExtra,
     isChallenge,
-    omittedChecks: definition.omittedChecks ?? (isExtra ? [] : OMITTABLE_CHECKS),
     faults: isUnreliable ? ['unreliable network', ...faults] : faults,
     ...(hint !== undefined && { hint }),
     ...(goName !== undefined && { goName }),

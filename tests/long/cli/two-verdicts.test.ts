@@ -5,6 +5,7 @@ import { packagePath } from '../../../src/base/package-path.ts';
 import { findTest } from '../../../src/config/names.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
 import { judgeRun, type PlayRun } from '../../../src/verdict/run-rulings.ts';
+import { byCoursePages } from '../../by-course-pages.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith, stable } from '../../cli/labs.ts';
 import {
@@ -48,8 +49,7 @@ async function byCourseRules({ file, from, to }, names) {
   });
   const runs = [];
   for (const name of names) {
-    const test = { ...findTest(findCourse('2022'), name), omittedChecks: ['instructions'] as const };
-    const plannedRun = { test, seed: 1 };
+    const plannedRun = { test: byCoursePages(findTest(findCourse('2022'), name)), seed: 1 };
     runs.push(await judgeRun(plannedRun, await play(plannedRun), play));
   }
   return runs;

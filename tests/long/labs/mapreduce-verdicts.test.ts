@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { reExecution, sequentialEquivalence } from '../../../src/contract/mapreduce.ts';
+import { byCoursePages } from '../../by-course-pages.ts';
 import { runLab } from '../../unit/mapreduce/small-submission.ts';
 
 /** The result of each test: `passed`, or the broken property. */
@@ -175,7 +176,7 @@ test.each([
       "'tmp-' + env.pid": "'mr-out-tmp-' + env.pid",
       'await env.files.rename': 'if (!(await env.files.list()).includes(name)) await env.files.rename',
     };
-    expect((await runLab(yieldsToFirst, [id], seed, {}, { omittedChecks: ['instructions'] }))[id]).toMatchObject({
+    expect((await runLab(yieldsToFirst, [id], seed, {}, byCoursePages))[id]).toMatchObject({
       status: 'passed',
       findings: [{ reason: 'advice', property: 'clean output' }],
     });

@@ -33,9 +33,8 @@ class Group {
 
   constructor(answer: Answer) {
     this.#answer = answer;
-    const holds = { mayHold: () => false };
     const { events } = this;
-    const learned = new LearnedRequests(Object.assign(events, { holds }), events.servers);
+    const learned = new LearnedRequests(events, events.servers);
     const reader = new MessageReader(learned);
     const all: Observer[] = [
       learned,

@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { PersistBeforeReply } from '../../../src/testkit/servers/invariants/persist-before-reply.ts';
 import { appendArgs, RaftEvents, verdict, voteArgs } from './raft-events.ts';
 
-const newGroup = () => new RaftEvents((clock, elections) => new PersistBeforeReply(clock, elections));
+const newGroup = () =>
+  new RaftEvents((events) => new PersistBeforeReply(events, events.elections, events.servers, events.reader));
 const group = () => {
   const events = newGroup();
   events.persist(0, 'a candidate');

@@ -1,9 +1,11 @@
 import { newRpc, type Rpc } from '../../../src/harness/network/rpc.ts';
 import { SimNode } from '../../../src/harness/nodes/sim-node.ts';
 import type { Observer } from '../../../src/harness/observer.ts';
-import { type Clock, PropertyViolated } from '../../../src/testkit/lab-test/failure.ts';
+import { PropertyViolated } from '../../../src/testkit/lab-test/failure.ts';
 import { worded } from '../../../src/testkit/lab-test/worded.ts';
 import { ElectionSafety } from '../../../src/testkit/servers/invariants/election-safety.ts';
+import { LearnedRequests } from '../../../src/testkit/servers/invariants/learned/learned-requests.ts';
+import { MessageReader } from '../../../src/testkit/servers/invariants/message-reader.ts';
 
 /** The events of a Raft group, reported to one invariant as the world reports them. */
 export class RaftEvents {
@@ -12,15 +14,19 @@ export class RaftEvents {
   readonly servers: readonly SimNode[];
   /** The elections that an invariant is told of. */
   readonly elections = new ElectionSafety(this);
+  /** It is told of no event, so it understands only the names of Figure 2. */
+  readonly reader: MessageReader;
+  readonly holds = { mayHold: () => false };
   readonly #invariant: Observer;
   #calls = 0;
 
-  constructor(invariant: (clock: Clock, elections: ElectionSafety) => Observer, count = 3) {
-    this.#invariant = invariant(this, this.elections);
+  constructor(invariant: (events: RaftEvents) => Observer, count = 3) {
     this.servers = Array.from({ length: count }, (_, id) => {
       const spec = { name: `server ${id}`, program: 'raft', options: null };
       return new SimNode(id, spec);
     });
+    this.reader = new MessageReader(new LearnedRequests(this, this.servers));
+    this.#invariant = invariant(this);
     for (const id of this.servers.keys()) this.restart(id);
   }
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { TermMonotonic } from '../../../src/testkit/servers/invariants/term-monotonic.ts';
 import { appendArgs, RaftEvents, verdict, voteArgs } from './raft-events.ts';
 
-const group = () => new RaftEvents((clock) => new TermMonotonic(clock));
+const group = () => new RaftEvents((events) => new TermMonotonic(events, events.reader));
 
 test('a term may stay, and increase by any step', () => {
   const events = group();

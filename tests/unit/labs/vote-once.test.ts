@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { VoteOnce } from '../../../src/testkit/servers/invariants/vote-once.ts';
 import { RaftEvents, verdict, voteArgs } from './raft-events.ts';
 
-const group = () => new RaftEvents((clock, elections) => new VoteOnce(clock, elections), 5);
+const group = () => new RaftEvents((events) => new VoteOnce(events, events.elections, events.reader), 5);
 const granted = (term: number) => ({ term, voteGranted: true });
 
 /** Lets server `voter` answer a request for its vote. */

@@ -111,13 +111,13 @@ export async function runLab(
   ids: readonly string[] = definedTests('mapreduce').map(({ id }) => id),
   seed = 1,
   variation: Variation = { checks: 'strict' },
-  facts: Pick<LabTest, 'omittedChecks'> = {},
+  adapt = (test: LabTest) => test,
 ): Promise<Record<string, TestRun>> {
   const bundle = { code: await bundleOf(changes), fileName: 'labs-bundle.js' };
   const runs: Record<string, TestRun> = {};
   for (const test of [...definedTests('mapreduce'), MAPREDUCE_SEARCH].filter(({ id }) => ids.includes(id))) {
     const host = new VmHost(bundle);
-    runs[test.id] = await runTest({ ...test, ...facts }, { seed, host, variation });
+    runs[test.id] = await runTest(adapt(test), { seed, host, variation });
     host.close();
   }
   return runs;

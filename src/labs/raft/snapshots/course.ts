@@ -9,7 +9,6 @@ export const tests = new TestList(RAFT, 'raft/snapshots', {
   goName: 'Test<name><part>',
   takesSnapshots: true,
   hasCourseService: true,
-  omittedChecks: [],
 });
 
 tests.add('snapshot-basic', 'snapshots basic: servers trim their logs when the service takes snapshots', {

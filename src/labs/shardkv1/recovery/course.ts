@@ -9,10 +9,7 @@ import { ShardTester, unlimited } from '../shard-tester.ts';
 import { OUTAGE_RUNS, RECOVERY_RUNS } from '../short-runs/series.ts';
 
 /** The course's tests of a controller that fails, in its order. */
-export const tests = new TestList(SHARDKV1_COURSE, 'shardkv1/recovery', {
-  goName: 'Test<name><part>',
-  omittedChecks: [],
-});
+export const tests = new TestList(SHARDKV1_COURSE, 'shardkv1/recovery', { goName: 'Test<name><part>' });
 
 /** A change whose groups all answer takes far less. */
 const HANGING_MS = 3_000;

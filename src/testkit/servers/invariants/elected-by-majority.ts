@@ -21,9 +21,9 @@ export class ElectedByMajority implements Observer {
   readonly #votesFor = remembered((_candidate: SimNode) => remembered((_term: number) => new Map<SimNode, Sighting>()));
   /** Undefined before the first answer to a request for a vote. */
   #isFigure2: boolean | undefined;
-  readonly #learned: LearnedRequests | undefined;
+  readonly #learned: LearnedRequests;
 
-  constructor(clock: Clock, size: number, learned?: LearnedRequests) {
+  constructor(clock: Clock, size: number, learned: LearnedRequests) {
     this.#learned = learned;
     this.#clock = clock;
     this.#size = size;
@@ -46,7 +46,7 @@ export class ElectedByMajority implements Observer {
 
   onRole(node: SimNode, term: number, isLeader: boolean): void {
     if (!isLeader) return;
-    const votes = this.#isFigure2 ? [...this.#votesFor(node)(term).values()] : this.#learned?.votersOf(node, term);
+    const votes = this.#isFigure2 ? [...this.#votesFor(node)(term).values()] : this.#learned.votersOf(node, term);
     if (votes === undefined) return;
     // The server's own vote is one of them.
     const count = votes.length + 1;

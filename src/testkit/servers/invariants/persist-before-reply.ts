@@ -10,7 +10,7 @@ import type { ElectionSafety } from './election-safety.ts';
 import { asAppendRequest, isSuccess, snapshotIndex } from './figure-2.ts';
 import { Doubts } from './learned/doubts.ts';
 import { LearnedEntries } from './learned/learned-entries.ts';
-import { MessageReader } from './message-reader.ts';
+import type { MessageReader } from './message-reader.ts';
 
 /** Marks a fact that need not be persisted any more. */
 const SETTLED = -1;
@@ -53,11 +53,11 @@ class Server {
  */
 export class PersistBeforeReply implements Observer {
   readonly #of = remembered((_node: SimNode) => new Server());
-  readonly #group: readonly SimNode[] | undefined;
+  readonly #group: readonly SimNode[];
   readonly #clock: Clock;
   readonly #elections: ElectionSafety;
   readonly #reader: MessageReader;
-  readonly #entries: LearnedEntries | undefined;
+  readonly #entries: LearnedEntries;
   readonly #votesInDoubt = new Doubts();
   readonly #entriesInDoubt = new Doubts();
   /** True once entries were sent and acknowledged in the paper's words. */
@@ -67,15 +67,10 @@ export class PersistBeforeReply implements Observer {
   /** Nobody does before the part on persistence, whose tests notice if it stays like that. */
   #doesAnybodyPersist = false;
 
-  /** @param group the servers whose elections these are; absent: all nodes. */
-  constructor(
-    clock: Clock,
-    elections: ElectionSafety,
-    group?: readonly SimNode[],
-    reader: MessageReader = new MessageReader(),
-  ) {
+  /** @param group the servers whose elections these are. */
+  constructor(clock: Clock, elections: ElectionSafety, group: readonly SimNode[], reader: MessageReader) {
     this.#reader = reader;
-    this.#entries = reader.learned && new LearnedEntries(reader.learned);
+    this.#entries = new LearnedEntries(reader.learned);
     this.#group = group;
     this.#clock = clock;
     this.#elections = elections;
@@ -83,7 +78,7 @@ export class PersistBeforeReply implements Observer {
 
   onPersist(node: SimNode, state: string, snapshot: string | undefined): void {
     this.#doesAnybodyPersist = true;
-    if (snapshot) this.#entries?.onSnapshot();
+    if (snapshot) this.#entries.onSnapshot();
     const server = this.#of(node);
     if (state === server.lastState) return;
     server.lastState = state;
@@ -116,7 +111,7 @@ export class PersistBeforeReply implements Observer {
     const result = JSON.parse(value) as { index: number; term: number; isLeader?: boolean } | null;
     if (!result?.isLeader) return;
     this.#of(node).settles(entryKey(result.index, result.term));
-    if (this.#group?.includes(node)) this.#entries?.onStart(node, args, result.index, result.term);
+    if (this.#group.includes(node)) this.#entries.onStart(node, args, result.index, result.term);
   }
 
   onArrival(rpc: Rpc): void {
@@ -141,13 +136,13 @@ export class PersistBeforeReply implements Observer {
   }
 
   onReply(rpc: Rpc, value: string): void {
-    if (!this.#doesAnybodyPersist || this.#group?.includes(rpc.to) === false) return;
+    if (!this.#doesAnybodyPersist || !this.#group.includes(rpc.to)) return;
     this.#checkVote(rpc, value);
     const append = asAppendRequest(rpc.method, rpc.args);
     if (append !== undefined && isSuccess(append, value)) {
       this.#usesFigure2 = true;
       const server = this.#of(rpc.to);
-      const compacted = this.#namesSnapshots ? server.snapshotIndex : (this.#entries?.compacted ?? 0);
+      const compacted = this.#namesSnapshots ? server.snapshotIndex : (this.#entries.compacted ?? 0);
       const covered = Math.max(compacted, server.lastApplied);
       const unsaved = entriesOf(append).find(({ index, key }) => index > covered && !server.hasPersisted(key));
       if (unsaved !== undefined) throw this.#violation(rpc.to, unsaved.key, { index: unsaved.index })();
@@ -194,7 +189,7 @@ export class PersistBeforeReply implements Observer {
 
   /** Undefined for a request that needs no learning, or is not the group's. */
   #learnedFor({ to }: Rpc): LearnedEntries | undefined {
-    return this.#usesFigure2 || !this.#group?.includes(to) ? undefined : this.#entries;
+    return this.#usesFigure2 || !this.#group.includes(to) ? undefined : this.#entries;
   }
 
   /** @returns what makes the violation by the present reply. Most replies turn out to be refusals, and need none. */

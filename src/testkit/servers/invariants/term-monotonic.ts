@@ -4,7 +4,7 @@ import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
 import { type Clock, evidence, PropertyViolated } from '../../lab-test/failure.ts';
-import { MessageReader } from './message-reader.ts';
+import type { MessageReader } from './message-reader.ts';
 
 interface Terms {
   /** The term that getState last told in this incarnation. */
@@ -23,7 +23,7 @@ export class TermMonotonic implements Observer {
   readonly #clock: Clock;
   readonly #reader: MessageReader;
 
-  constructor(clock: Clock, reader: MessageReader = new MessageReader()) {
+  constructor(clock: Clock, reader: MessageReader) {
     this.#reader = reader;
     this.#clock = clock;
   }

@@ -6,7 +6,7 @@ import type { Observer } from '../../../harness/observer.ts';
 import { type Clock, evidence, PropertyViolated } from '../../lab-test/failure.ts';
 import type { ElectionSafety } from './election-safety.ts';
 import { Doubts } from './learned/doubts.ts';
-import { MessageReader } from './message-reader.ts';
+import type { MessageReader } from './message-reader.ts';
 
 interface Vote {
   candidateId: number;
@@ -25,7 +25,7 @@ export class VoteOnce implements Observer {
   readonly #reader: MessageReader;
   readonly #doubts = new Doubts();
 
-  constructor(clock: Clock, elections: ElectionSafety, reader: MessageReader = new MessageReader()) {
+  constructor(clock: Clock, elections: ElectionSafety, reader: MessageReader) {
     this.#reader = reader;
     this.#clock = clock;
     this.#elections = elections;
