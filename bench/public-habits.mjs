@@ -172,7 +172,7 @@ func callBriefly[R any](peer *labrpc.ClientEnd, method string, args any, reply *
   [
     'a new leader appends a no-op entry',
     'raft',
-    ['log/leader-failure', 'persistence/figure-8-commit'],
+    ['log/rejoin', 'persistence/figure-8-commit'],
     {
       'raft/replication.go': [
         'go rf.sendHeartbeats(',
@@ -181,7 +181,9 @@ func callBriefly[R any](peer *labrpc.ClientEnd, method string, args any, reply *
     },
     1,
     // These tests of the course expect fixed indices, also in the original.
-    ['basic-agree', 'rpc-bytes', 'follower-failure', 'fail-no-agree'].map((name) => `raft/log/${name}`),
+    ['basic-agree', 'rpc-bytes', 'follower-failure', 'leader-failure', 'fail-no-agree'].map(
+      (name) => `raft/log/${name}`,
+    ),
   ],
   [
     'a server hands its snapshot to the service after a restart',

@@ -11,7 +11,7 @@ import {
 import { known, scenario, TestList } from '../../testkit/verbs.ts';
 import type { MapReduceCluster } from './cluster.ts';
 import { MAPREDUCE, MAPREDUCE_COURSE } from './lab.ts';
-import { expectParallelMaps, expectParallelReduces } from './parallelism.ts';
+import { expectParallelMaps, expectParallelReduces, expectTwoMappers } from './parallelism.ts';
 import { seenTask } from './task-log.ts';
 
 /** The course's tests of MapReduce, in its order. */
@@ -51,7 +51,8 @@ tests.add('map-parallelism', 'map parallelism test: two workers run map tasks at
   application: 'mtiming',
   async run(tester) {
     await tester.runTwoWorkers();
-    expectParallelMaps(tester.cluster, tester.keys());
+    // The Go test of 2026 looks for a line that every map writes.
+    (tester.isScript ? expectParallelMaps : expectTwoMappers)(tester.cluster, tester.keys());
   },
   check: ({ cluster }) => expectParallelMaps(cluster),
 });

@@ -8,10 +8,20 @@ import type { TaskCall } from './task-log.ts';
  * @throws PropertyViolated unless two workers, which began together, have shared the slow maps of a job.
  */
 export function expectParallelMaps(cluster: MapReduceCluster, written?: readonly string[]): void {
+  const seen = countMaps(cluster, written);
+  if (seen.workers !== 2 || seen.overlapping === 0) cluster.failOrWarn(parallelMaps, seen);
+}
+
+/** @throws PropertyViolated unless the output shows maps of two workers, even if these took turns. */
+export function expectTwoMappers(cluster: MapReduceCluster, written: readonly string[]): void {
+  const seen = countMaps(cluster, written);
+  if (seen.workers !== 2) cluster.failOrWarn(parallelMaps, seen);
+}
+
+function countMaps(cluster: MapReduceCluster, written?: readonly string[]) {
   const inputs = written?.map((key) => cluster.tasks.inputCalled(key));
   const maps = cluster.tasks.callsOf('map').filter(({ name }) => inputs?.includes(name) ?? true);
-  const seen = countCalls(cluster, 'map', maps);
-  if (seen.workers !== 2 || seen.overlapping === 0) cluster.failOrWarn(parallelMaps, seen);
+  return countCalls(cluster, 'map', maps);
 }
 
 /** @throws PropertyViolated unless two workers have shared the slow reduces of a job. */

@@ -1,5 +1,7 @@
 import { leaderCompleteness, logCompaction, snapshotTransfer } from '../../../contract/raft.ts';
-import { type TestDefinition, TestList } from '../../../testkit/verbs.ts';
+import { USUAL_YEAR } from '../../../harness/variation.ts';
+import { beyondCourse, type TestDefinition, TestList } from '../../../testkit/verbs.ts';
+import type { RaftCluster } from '../cluster.ts';
 import { RAFT, type RaftScenario } from '../lab.ts';
 import { SNAPSHOT_INTERVAL } from '../snapshot-service.ts';
 import { expectSmallStates, type Interruption, ROUNDS, ROUNDS_LIMITS, snapshotRounds } from './snapshot-rounds.ts';
@@ -43,6 +45,11 @@ tests.add('snapshot-install-unreliable-crash', 'install snapshots (unreliable+cr
   isUnreliable: true,
 });
 
+/** Since 2025, the course's last two tests lose messages. */
+function useNetworkOfYear({ world, faults }: RaftCluster): void {
+  if ((world.variation.year ?? USUAL_YEAR) >= 2025) faults.inject({ kind: 'network-mode', isReliable: false });
+}
+
 const SNAPSHOT_ALL_CRASH_ROUNDS = 5;
 
 tests.add('snapshot-all-crash', 'crash and restart all servers', {
@@ -52,13 +59,14 @@ tests.add('snapshot-all-crash', 'crash and restart all servers', {
     crashes: 3 * SNAPSHOT_ALL_CRASH_ROUNDS,
   },
   async run({ cluster }) {
+    useNetworkOfYear(cluster);
     await cluster.checkAgreement();
     for (let round = 0; round < SNAPSHOT_ALL_CRASH_ROUNDS; round++) {
       // These may be enough for a snapshot.
       const commands = cluster.random.int(SNAPSHOT_INTERVAL / 2, (3 * SNAPSHOT_INTERVAL) / 2 - 1);
       for (let i = 0; i < commands; i++) await cluster.checkAgreement();
       const before = await cluster.checkAgreement();
-      expectSmallStates(cluster);
+      beyondCourse(cluster.world, 'further check', () => expectSmallStates(cluster));
 
       cluster.crashAll();
       cluster.restartAll();
@@ -72,9 +80,9 @@ tests.add('snapshot-all-crash', 'crash and restart all servers', {
 
 tests.add('snapshot-init', 'snapshot initialization after crash: the snapshot survives two restarts', {
   property: leaderCompleteness,
-  isUnreliable: true,
   minimum: { commits: SNAPSHOT_INTERVAL + 4, crashes: 6 },
   async run({ cluster }) {
+    useNetworkOfYear(cluster);
     for (let i = 0; i < SNAPSHOT_INTERVAL + 2; i++) await cluster.checkAgreement();
     cluster.crashAll();
     cluster.restartAll();

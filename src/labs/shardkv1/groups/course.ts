@@ -38,6 +38,9 @@ tests.add('static-one-shard-group', 'one shard group', {
   async run({ cluster }) {
     const tester = await ShardTester.withValues(cluster);
     await tester.expectValues();
+    const { world } = cluster;
+    if (world.isGo && world.variation.year !== 2025)
+      await cluster.soon(world.call(tester.clerk.node, 'getClerk', [FIRST_GID]));
     const group = cluster.group(FIRST_GID);
     group.crash(await group.checkOneLeader());
     await tester.expectValues();

@@ -36,7 +36,7 @@ function answeredGets(run: RecordedRun, afterEvent: number): Call[] {
 }
 
 const SLOW_CAUSES =
-  'the controller or its clerk pauses for too long between attempts or steps; an election takes more than a second; the controller gives up a group that does not answer';
+  'Raft sends new entries only with its heartbeats, so each step of moving a shard waits for one; the controller or its clerk pauses for too long between attempts or steps; an election takes more than a second; the controller gives up a group that does not answer';
 
 type SlowChange = {
   withinMs: number;
@@ -54,7 +54,7 @@ export const SHARDS = {
       message: sent?.isDown
         ? 'a controller hangs, and its last RPC went to a server that is down'
         : 'a configuration change took too long',
-      expected: `it finishes within ${seconds(withinMs)}${restarted === undefined ? '' : ` after group ${restarted} has restarted, with its election and a pause of 0.2 s`}`,
+      expected: `it finishes within ${seconds(withinMs)}${restarted === undefined ? '' : ` after group ${restarted} has restarted, with its election and a pause of 0.2 s: this is the limit of the course’s test`}`,
       actual: [
         call
           ? `${call.node} called ${call.method}() at ${call.sinceMs.toFixed(1)} ms, and it has not returned`

@@ -3,6 +3,8 @@
 package main
 
 import (
+	"fmt"
+
 	"MODULE/kvtest1"
 	"MODULE/labrpc"
 	"MODULE/labsnode"
@@ -40,9 +42,25 @@ func start(n *node.Node, config node.Config) node.Program {
 	if config.Program == "shardClerk" {
 		clerk := shardkv.MakeClerk(clnt, controller)
 		n.Watch(clerk)
-		return node.Program{Call: func(method, args string) string { return kvtest.LabsCall(clerk, method, args) }}
+		return node.Program{Call: func(method, args string) string { return callClerk(clerk, method, args) }}
 	}
 	return node.Program{Call: func(method, args string) string { return callController(controller, method, args) }}
+}
+
+func callClerk(clerk kvtest.IKVClerk, method, args string) string {
+	if method != "getClerk" {
+		return kvtest.LabsCall(clerk, method, args)
+	}
+	// The tester asks for it since 2026. Earlier hand-outs have no such method.
+	if own, hasMethod := clerk.(interface {
+		GetClerk(tester.Tgid) (*shardgrp.Clerk, bool)
+	}); hasMethod {
+		gid := node.Values(args)[0].(int)
+		if _, ok := own.GetClerk(tester.Tgid(gid)); !ok {
+			panic(fmt.Sprintf("GetClerk(%d) returns false after the clerk has used that group, so the course's test cannot ask for its leader: keep each group's clerk in the map that GetClerk reads", gid))
+		}
+	}
+	return "null"
 }
 
 func callController(controller *shardctrler.ShardCtrler, method, args string) string {
