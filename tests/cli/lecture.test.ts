@@ -118,6 +118,7 @@ test('“what if” is answered by the system without the rule, and the number o
   `);
   const html = readFileSync(page, 'utf8');
   expect(html).toContain('<code>labs lecture 10/head-answers</code>');
+  expect(html).toContain('<p>Answer: no: C2 reads the old value</p>');
   expect(html, 'the page has every message, also those that slides leave out').toContain('AppendEntries');
 });
 

@@ -7,10 +7,11 @@ import { leaveOut } from '../../compare/bundle-system.ts';
 import { type ChainCell, followersText, layOutChain } from '../../compare/chain-layout.ts';
 import { timeText } from '../../compare/figures.ts';
 import { loadSystemBugs } from '../../compare/system-bug.ts';
+import { type Asked, answerOf, isAnsweredWithoutRule } from '../../lectures/answer.ts';
 import { pageOf } from '../../lectures/page/page-of.ts';
 import { type Slide, slidesPage } from '../../lectures/page/slides-page.ts';
 import { playQuestion, recordQuestion, ruleOffOf } from '../../lectures/play-question.ts';
-import { type Lecture, nameOf, type Question, type RuleOff } from '../../lectures/question.ts';
+import { type Lecture, nameOf, type Question } from '../../lectures/question.ts';
 import { questionsOf } from '../../lectures/questions-of.ts';
 import { isRecorded, RECORDING_NOTE } from '../../lectures/recordings.ts';
 import { LECTURES } from '../../lectures/registry.ts';
@@ -27,13 +28,8 @@ export interface LectureOptions {
   slides?: string;
 }
 
-type Asked = Omit<Telling, 'play'>;
-
 /** A question that is ready to be told. */
-interface Telling {
-  name: string;
-  question: Question;
-  ruleOff: RuleOff;
+interface Telling extends Asked {
   /** Plays one of the two runs, and returns what was seen. A list of many answers shows no scenes. */
   play(isRuleOff: boolean): Promise<{ seen: string; scene?: ShortScene | undefined }>;
 }
@@ -100,10 +96,11 @@ async function playAll(
 /** Pages and scenes need both runs with all their events. Otherwise, a run is played when its outcome is wanted. */
 async function playerOf(
   asked: Asked,
-  { html, slides: slidesFile, withoutRule, showsRuns }: LectureOptions & { showsRuns: boolean },
+  options: LectureOptions & { showsRuns: boolean },
   slides: Slide[],
 ): Promise<Telling['play']> {
-  const { name, question, ruleOff } = asked;
+  const { html, slides: slidesFile, showsRuns } = options;
+  const { question, ruleOff } = asked;
   if (!showsRuns && slidesFile === undefined)
     return async (isRuleOff) => ({ seen: await playQuestion(question, isRuleOff ? ruleOff : undefined) });
   const [kept, broken] = [await recordQuestion(question), await recordQuestion(question, ruleOff)];
@@ -114,8 +111,8 @@ async function playerOf(
   });
   if (html !== undefined) {
     const { renderRunPage } = await import('../../pages/render-run-page.ts');
-    const run = { recorded: withoutRule ? broken : kept, isRuleOff: withoutRule === true };
-    writeOutput(html, renderRunPage(pageOf(name, question, ruleOff, run)));
+    const isRuleOff = showsRuleOff(question, options);
+    writeOutput(html, renderRunPage(pageOf(asked, isRuleOff ? broken : kept, isRuleOff)));
   }
   return async (isRuleOff) => {
     const scenes = showsRuns ? sideBySide(question, kept.scene, broken.scene) : undefined;
@@ -123,14 +120,19 @@ async function playerOf(
   };
 }
 
+/** Chooses the run that the terminal tells first, and that the page of a run has. */
+function showsRuleOff(question: Question, { withoutRule }: LectureOptions): boolean {
+  return withoutRule ?? isAnsweredWithoutRule(question);
+}
+
 /** Prints a question and the run that answers it. @returns false if an outcome is not the one that was expected. */
-async function tell(telling: Telling, { withoutRule }: LectureOptions, enter: EnterKey | undefined): Promise<boolean> {
+async function tell(telling: Telling, options: LectureOptions, enter: EnterKey | undefined): Promise<boolean> {
   const { name, question } = telling;
-  const isRuleOff = (withoutRule ?? question.whatIf) === true;
+  const isRuleOff = showsRuleOff(question, options);
   printQuestion(name, question);
   await enter?.before('the answer');
   const outcomes = [await printRun(telling, isRuleOff, false)];
-  if (enter !== undefined || (question.whatIf && !withoutRule)) {
+  if (enter !== undefined || (isRuleOff && !options.withoutRule)) {
     await enter?.before(`the run ${isRuleOff ? 'with' : 'without'} the rule`);
     // Without a pause, a second scene would push the first one off the screen.
     const play = enter ? telling.play : async (isOff: boolean) => ({ seen: (await telling.play(isOff)).seen });
@@ -184,17 +186,15 @@ class EnterKey {
  * @param isSecond the run does not answer the question, but follows the one that does.
  * @returns false if the outcome is not the one that was expected.
  */
-async function printRun(
-  { question, ruleOff: { rule, bug }, play }: Telling,
-  isRuleOff: boolean,
-  isSecond: boolean,
-): Promise<boolean> {
-  const { seen, scene } = await play(isRuleOff);
+async function printRun(telling: Telling, isRuleOff: boolean, isSecond: boolean): Promise<boolean> {
+  const { question, play } = telling;
+  const { scene, ...played } = await play(isRuleOff);
+  const { seen, rule, bug } = answerOf(telling, played.seen, isRuleOff);
   if (scene !== undefined) console.log(['', ...sceneLines(scene, isRuleOff), ''].join('\n'));
   const lead = isSecond ? `${isRuleOff ? 'without' : 'with'} that rule: ` : '';
   console.log(`  ${lead}${chalk.bold(isRuleOff ? chalk.red(seen) : chalk.green(seen))}`);
   if (!isSecond) console.log(chalk.dim(isRuleOff ? `  rule switched off: ${rule}` : `  because ${rule}`));
-  if (isRuleOff) console.log(chalk.dim(`  now: ${bug}`));
+  if (bug !== undefined) console.log(chalk.dim(`  now: ${bug}`));
   const expected = isRuleOff ? question.anomaly : question.answer;
   if (seen !== expected) console.log(chalk.red(`  expected: ${expected}`));
   return seen === expected;

@@ -1,31 +1,28 @@
 import { packagePath } from '../../base/package-path.ts';
 import type { ExplainedRun } from '../../pages/render-run-page.ts';
+import { type Asked, answerOf } from '../answer.ts';
 import type { RecordedQuestion } from '../play-question.ts';
-import type { Question, RuleOff } from '../question.ts';
 import { isRecorded, RECORDING_NOTE } from '../recordings.ts';
 
-/** Every event of one run, for a page on which the answers to the clients are marked. */
-export function pageOf(
-  name: string,
-  asked: Question,
-  { rule, bug }: RuleOff,
-  { recorded: { seen, record, told, beginMs }, isRuleOff }: { recorded: RecordedQuestion; isRuleOff: boolean },
-): ExplainedRun {
-  const { question, system, answer } = asked;
+/** Every event of one run, for a page that has the run's answer, and marks what the clients were told. */
+export function pageOf(asked: Asked, recorded: RecordedQuestion, isRuleOff: boolean): ExplainedRun {
+  const { question, system, figure = [] } = asked.question;
+  const { record, told, beginMs } = recorded;
+  const { seen, rule, bug, args } = answerOf(asked, recorded.seen, isRuleOff);
   const last = told.at(-1);
-  const token = isRuleOff ? `${name} --without-rule` : name;
   return {
-    token,
-    command: `labs lecture ${token}`,
-    title: isRecorded(asked) ? `${system.title} (${RECORDING_NOTE})` : system.title,
+    token: args,
+    command: `labs lecture ${args}`,
+    title: isRecorded(asked.question) ? `${system.title} (${RECORDING_NOTE})` : system.title,
+    answer: { seen, figure },
     failure: {
       kind: 'safety',
       property: rule,
       rule: null,
-      statement: isRuleOff ? `the rule “${rule}” is switched off: ${bug.replace(/[.]$/, '')}` : rule,
+      statement: bug === undefined ? rule : `the rule “${rule}” is switched off: ${bug.replace(/[.]$/, '')}`,
       message: question,
-      expected: answer,
-      actual: seen,
+      expected: '',
+      actual: '',
       hint: '',
       atMs: record.endMs,
       event: last?.event ?? 0,

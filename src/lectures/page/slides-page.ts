@@ -1,7 +1,7 @@
 import { html, type Markup } from '../../pages/markup.ts';
 import { renderPage } from '../../pages/render-page.ts';
+import { type Answer, type Asked, answerOf, isAnsweredWithoutRule } from '../answer.ts';
 import type { RecordedQuestion } from '../play-question.ts';
-import type { Question, RuleOff } from '../question.ts';
 import { isRecorded } from '../recordings.ts';
 import { type ShortScene, sideBySide } from '../scene/side-by-side.ts';
 import { drawScene } from './draw-scene.ts';
@@ -9,11 +9,7 @@ import { drawScene } from './draw-scene.ts';
 const LEGEND = html`<span class="legend"><mark>the deciding step</mark> <span class="changed">new state</span> <span class="unusual">fault, or late or lost message</span></span>`;
 
 /** A question with both of its runs. */
-export interface Slide {
-  /** `10/head-answers` */
-  name: string;
-  question: Question;
-  ruleOff: RuleOff;
+export interface Slide extends Asked {
   kept: Pick<RecordedQuestion, 'seen' | 'scene'>;
   broken: Pick<RecordedQuestion, 'seen' | 'scene'>;
 }
@@ -32,20 +28,24 @@ export function slidesPage(title: string, slides: readonly Slide[], isRevealed: 
   return renderPage({ title, name: 'slides-page', body });
 }
 
-function drawSlide({ name, question, ruleOff, kept, broken }: Slide): Markup {
+function drawSlide(slide: Slide): Markup {
+  const { name, question, kept, broken } = slide;
   const [keptScene, brokenScene] = sideBySide(question, kept.scene, broken.scene) ?? [];
   const source = isRecorded(question) ? ' · a recording' : '';
   const runs = [
-    html`<article class="kept"><h2>${kept.seen}</h2><p><b>With the rule:</b> ${ruleOff.rule}</p>${drawRun(keptScene, name, source)}</article>`,
-    html`<article class="broken"><h2>${broken.seen}</h2><p><b>Without the rule:</b> ${ruleOff.bug}</p>${drawRun(brokenScene, `${name} --without-rule`, source)}</article>`,
+    drawRun(answerOf(slide, kept.seen, false), keptScene, source),
+    drawRun(answerOf(slide, broken.seen, true), brokenScene, source),
   ];
   const figure = question.figure && html`<pre>${question.figure.join('\n')}</pre>`;
   return html`<section id="${name}" class="slide${keptScene === undefined ? ' plain' : ''}"><h1>${question.question}</h1>
-<div class="runs" aria-live="polite">${question.whatIf ? runs.reverse() : runs}${figure}</div></section>
+<div class="runs" aria-live="polite">${isAnsweredWithoutRule(question) ? runs.reverse() : runs}${figure}</div></section>
 `;
 }
 
-function drawRun(scene: ShortScene | undefined, args: string, source: string): Markup {
+function drawRun({ seen, isRuleOff, rule, bug, args }: Answer, scene: ShortScene | undefined, source: string): Markup {
   const leftOut = scene?.leftOut ? ` · steps not drawn: ${scene.leftOut}` : '';
-  return html`${scene === undefined ? html`<div></div>` : drawScene(scene)}<footer><code>labs lecture ${args}</code>${source}${leftOut}</footer>`;
+  const reason = html`<p><b>${isRuleOff ? 'Without' : 'With'} the rule:</b> ${bug ?? rule}</p>`;
+  const picture = scene === undefined ? html`<div></div>` : drawScene(scene);
+  const footer = html`<footer><code>labs lecture ${args}</code>${source}${leftOut}</footer>`;
+  return html`<article class="${isRuleOff ? 'broken' : 'kept'}"><h2>${seen}</h2>${reason}${picture}${footer}</article>`;
 }

@@ -2,6 +2,7 @@ import * as z from 'zod';
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
 import { loadSystemBugs } from '../../compare/system-bug.ts';
+import { isAnsweredWithoutRule } from '../../lectures/answer.ts';
 import { ruleOffOf } from '../../lectures/play-question.ts';
 import type { Question, RuleOff } from '../../lectures/question.ts';
 import { nameOf } from '../../lectures/question.ts';
@@ -62,13 +63,13 @@ async function lectureState(name: string): Promise<LectureState> {
 }
 
 function viewOf(name: string, question: Question, ruleOff: RuleOff): QuestionView {
-  const { system, topology, answer, anomaly, figure = [], whatIf = false } = question;
+  const { system, topology, answer, anomaly, figure = [] } = question;
   return {
     name,
     question: question.question,
     figure,
     setting: `${system.title}, ${topology.title}${isRecorded(question) ? ` (${RECORDING_NOTE})` : ''}`,
-    isWhatIf: whatIf,
+    isWhatIf: isAnsweredWithoutRule(question),
     choices: keyOf(name) < '8' ? [answer, anomaly] : [anomaly, answer],
     rule: ruleOff.rule,
     bug: ruleOff.bug,

@@ -33,7 +33,7 @@ export async function playBoth(request: PlayRequest): Promise<Played> {
 export async function eventsPage(request: PlayRequest, isRuleOff: boolean): Promise<string> {
   const [question, ruleOff] = await questionOf(request);
   const recorded = await recordQuestion(question, isRuleOff ? ruleOff : undefined);
-  return renderRunPage(pageOf(request.name, question, ruleOff, { recorded, isRuleOff }));
+  return renderRunPage(pageOf({ name: request.name, question, ruleOff }, recorded, isRuleOff));
 }
 
 let bugs: ReturnType<typeof loadSystemBugs> | undefined;

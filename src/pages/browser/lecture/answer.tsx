@@ -21,7 +21,7 @@ interface Props {
 
 /** The run that answers a question, with the rule as a switch and the numbers as sliders. */
 export function Answer({ server, question, usual, guess, onBack, onNext }: Props) {
-  const { name, rule, bug, sliders, isWhatIf } = question;
+  const { name, figure, rule, bug, sliders, isWhatIf } = question;
   const [isRuleOff, setRuleOff] = useState(isWhatIf);
   const [numbers, setNumbers] = useState<Numbers>({});
   const [axis, setAxis] = useState(sliders[0]!);
@@ -87,6 +87,7 @@ export function Answer({ server, question, usual, guess, onBack, onNext }: Props
         />
       </div>
       <section class={`run ${waits}`} aria-label="The run">
+        {figure.length === 0 || hasEvents ? null : <pre class={scene === '' ? 'alone' : ''}>{figure.join('\n')}</pre>}
         {hasEvents && events !== undefined ? (
           <RunFrame
             path={events.answer}

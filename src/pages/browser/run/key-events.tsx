@@ -22,7 +22,7 @@ const ENTRIES_SHOWN = 4;
 
 /** The head of the page: the sentence that says what went wrong, and the steps that prove it. */
 export function KeyEvents({ page }: { page: PageState }) {
-  const { token, title, failure, hint, place, isExamined } = page.data;
+  const { token, title, failure, answer, hint, place, isExamined } = page.data;
   const { keyEvents } = page.explanation;
   if (failure === null) return <Passed page={page} />;
   return (
@@ -37,6 +37,7 @@ export function KeyEvents({ page }: { page: PageState }) {
       {page.data.record.original ? null : <p class="lead">{capital(failure.statement ?? '')}.</p>}
       <dl class="verdict">
         {Object.entries({
+          Answer: answer?.seen,
           Expected: failure.expected,
           Actual: failure.actual,
           Scenario: failure.scenario && showScenarioLine(failure.scenario),
@@ -52,6 +53,7 @@ export function KeyEvents({ page }: { page: PageState }) {
             ),
         )}
       </dl>
+      {answer?.figure.length ? <pre class="blackboard">{answer.figure.join('\n')}</pre> : null}
       <ol class="key-events">
         {keyEvents.map((keyEvent, position) => (
           <Card key={position} page={page} keyEvent={keyEvent} position={position} />
