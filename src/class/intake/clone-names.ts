@@ -4,6 +4,7 @@ import type { Person } from '../people/keys.ts';
 import { type Match, Register } from '../people/register.ts';
 import type { RosterEntry } from '../people/roster.ts';
 import { classroom50AssignmentOf, type FoundSubmission } from './found-submission.ts';
+import { matchNumberedName } from './numbered-names.ts';
 
 type Student = Person & Pick<RosterEntry, 'attempts'>;
 
@@ -47,12 +48,17 @@ export function matchClones<P extends Student>(
   }
   // Beside `ann` and `bob`, `old-ann` is no clone.
   const mayUseIds = 2 * open.length > folders.length;
-  const readings = new Map(
-    open.map((folder) => {
-      const all = readingsOf(folder.id, register, mayUseIds);
-      return [folder, all.some(hasOwner) ? all : readingsOf(folder.id.replace(VERSION, ''), register, mayUseIds)];
-    }),
-  );
+  const readings = new Map<FoundSubmission, Reading<P>[]>();
+  for (const folder of open) {
+    const read = (byIds: boolean) => {
+      const all = readingsOf(folder.id, register, byIds);
+      return all.some(hasOwner) ? all : readingsOf(folder.id.replace(VERSION, ''), register, byIds);
+    };
+    // An account or a team may have anybody's number in its name.
+    const match = read(false).some(hasOwner) ? undefined : matchNumberedName(folder.id, register, mayUseIds);
+    if (match === undefined || match.kind === 'unknown') readings.set(folder, read(mayUseIds));
+    else matches.set(folder, { match, group: [] });
+  }
   const owned = groupBy([...readings.values()].flat().filter(hasOwner), ({ assignment }) => assignment);
   const votes = ({ assignment }: Reading<P>) => owned.get(assignment)?.length ?? 0;
   const best = [...readings].map(([folder, all]) => {
@@ -108,6 +114,7 @@ export function ownerTest(people: readonly Person[]): (name: string) => boolean 
     register.find({ id: name }).kind !== 'unknown' ||
     register.membersOf(name).length > 0 ||
     usersOf(name).length > 0 ||
+    matchNumberedName(name, register, true).kind !== 'unknown' ||
     [name, name.replace(VERSION, '')].some((each) => readingsOf(each, register, true).some(hasOwner));
 }
 

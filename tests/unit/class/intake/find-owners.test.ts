@@ -23,6 +23,8 @@ const moodle = (...names: string[]) => names.map((name) => `${name}_assignsubmis
 const canvas = (...names: string[]) => names.map((name, i) => `${name}_900${i}_lab.zip`);
 const ID_NUMBERS = 'id,name\n70,Ann Lee\n81,Bob Berg';
 const WORKSHEET = 'Identifier,Full name,ID number\nParticipant 66,Ann Lee,70\nParticipant 70,Bob Berg,81';
+const NUMBERS = '学号,姓名\n2026001,张三\n2026002,张三\n2026003,Ann Lee';
+const ALL = '2026001:0 2026002:1 2026003:2';
 
 it.each<[string, string[], string[], string]>([
   ['Ann’s ID number is Bob’s participant number', [ID_NUMBERS], moodle('Ann Lee_66', 'Bob Berg_70'), '70:? 81:?'],
@@ -67,6 +69,19 @@ it.each<[string, string[], string[], string]>([
     [WORKSHEET, 'ID number,group\n70,Owls'],
     moodle('Owls_70'),
     '70:0 81:-',
+  ],
+  ['NUMBER_NAME', [NUMBERS], ['2026001_张三', '2026002_张三', '2026003_Ann_Lee'], ALL],
+  ['NAME-NUMBER', [NUMBERS], ['张三-2026001', '张三-2026002', 'Lee, Ann-2026003'], ALL],
+  ['numbers and names in any form', [NUMBERS], ['2026001张三', '实验1+2026002+张三', 'lab2 AnnLee 2026003 (1)'], ALL],
+  ['a roster without names', ['学号\n2026001\n2026002\n2026003'], ['2026001_张三', '李四_2026002', '2026003'], ALL],
+  ['short numbers with names', ['id,name\n1,张三\n2,李四'], ['1_张三_lab2', '2_李四_lab2'], '1:0 2:1'],
+  ['one student’s number with another’s name', [NUMBERS], ['2026001_Ann Lee'], '2026001:? 2026002:- 2026003:?'],
+  ['the numbers of two students', [NUMBERS], ['2026001_张三_2026003'], '2026001:? 2026002:- 2026003:?'],
+  [
+    'an account with another’s number',
+    ['id,github_username\n2026001,al\n2026002,x2026001'],
+    ['lab-x2026001'],
+    '2026001:- 2026002:0',
   ],
   ['the same without a list of groups', [WORKSHEET], moodle('Owls_70'), '70:- 81:?'],
   ['a group in front of the name', [ID_NUMBERS], moodle('DS-TUT-01-Ann Lee_66'), '70:0 81:-'],
