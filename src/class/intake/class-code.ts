@@ -6,14 +6,16 @@ import { withProgress } from '../../report/with-progress.ts';
 import { findSubmission } from '../../submission/find-submission.ts';
 import { orNothing } from '../../submission/or-nothing.ts';
 import type { Places, Submission } from '../../submission/submission.ts';
-import { changedModules, hiddenSourceNotes } from '../../submission/typescript/hidden-sources.ts';
+import { hiddenSourceNotes } from '../../submission/typescript/hidden-sources.ts';
 import { locateEntry } from '../../submission/typescript/locate.ts';
 import { modulePlaces } from '../../submission/typescript/module-places.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { type GradeSpec, sha256 } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
 import { labsOfSpec } from '../record/units.ts';
-import { IGNORED_FOLDERS, readSubmission } from './submission-files.ts';
+import { SCRIPT_IMPORT } from './absent-code.ts';
+import { type StubFacts, stubsIn } from './stray-code.ts';
+import { readSubmission } from './submission-files.ts';
 
 /** The class with the slowness of each submission's language, on which its usual number of seeds depends. */
 export function withSlowness(entries: readonly ClassEntry[], codeFolder: string): ClassEntry[] {
@@ -23,8 +25,6 @@ export function withSlowness(entries: readonly ClassEntry[], codeFolder: string)
     return slowness === 1 ? entry : { ...entry, slowness };
   });
 }
-
-type StubFacts = Pick<ClassEntry, 'stubs' | 'strayModules'>;
 
 /**
  * The class with the labs that each student has not begun, and with the digest by which copies are found.
@@ -40,35 +40,20 @@ export function withStubs(
   const stored = new Map<string, StubFacts & Pick<ClassEntry, 'codeDigest'>>(
     before.map((entry) => [entry.digest, entry]),
   );
-  return entries.map(({ stubs: _, strayModules: __, codeDigest: ___, ...entry }) => {
+  return entries.map(({ stubs: _, absentLabs: __, strayModules: ___, codeDigest: ____, ...entry }) => {
     if (entry.digest === '') return entry;
     const folder = resolve(codeFolder, entry.digest);
     const kept = stored.get(entry.digest);
-    const { stubs, strayModules } = kept ?? stubsIn(folder, labs, spec.entries);
+    const { stubs, absentLabs, strayModules } = kept ?? stubsIn(folder, labs, spec.entries);
     const code = kept ? kept.codeDigest : codeDigest(folder, labs, spec);
     return {
       ...entry,
       ...(stubs && { stubs }),
+      ...(absentLabs && { absentLabs }),
       ...(strayModules && { strayModules }),
       ...(code && { codeDigest: code }),
     };
   });
-}
-
-/**
- * The labs that are still stubs in a folder that was handed in, and the code that these may hide.
- *
- * @param configured lab → its module, as the course's config names it.
- */
-export function stubsIn(folder: string, labs: readonly LabEntry[], configured: GradeSpec['entries']): StubFacts {
-  const stubs = labs.filter(
-    (lab) => configured[lab.name] === undefined && lookInFolder(folder, {}, (code) => code.stubOf?.(lab)),
-  );
-  if (stubs.length === 0) return {};
-  const strayModules = stubs
-    .flatMap((lab) => changedModules(folder, lab))
-    .filter((path) => !path.split('/').some((name) => IGNORED_FOLDERS.has(name)));
-  return { stubs: stubs.map(({ name }) => name), ...(strayModules.length > 0 && { strayModules }) };
 }
 
 /** A warning for each student whose compiled files are graded in place of their sources. */
@@ -122,7 +107,6 @@ export function lookInFolder<T>(folder: string, places: Places, look: (code: Sub
 type Texts = ReadonlyMap<string, string>;
 
 const SOURCE = /(?<!_test)\.go$|\.[cm]?[jt]sx?$/;
-const SCRIPT_IMPORT = /(?<=\b(?:from|import|require)[\s(]{0,9}['"])[^'"\n]{1,400}(?=['"])/g;
 const GO_IMPORT = /(?<=")[\w./-]{1,400}(?=")/g;
 /** An import may leave out or change the extension, and may name a folder for its index. */
 const ENDING = /(\/index)?(\.([cm]?[jt]sx?|json))?$/;

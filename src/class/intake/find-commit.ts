@@ -1,12 +1,18 @@
 import { lstatSync, readdirSync, readFileSync } from 'node:fs';
-import { basename, join, posix } from 'node:path';
+import { basename, dirname, join, posix, sep } from 'node:path';
+import { textOrBytes } from '../../base/decode-text.ts';
+import { orElse } from '../../base/or-else.ts';
+import { folderTree } from '../../submission/folder-tree.ts';
 import { type Commit, SAME_CODE_MAX } from '../record/journal-record.ts';
 import type { ArchiveLabel } from './archive/archive-entry.ts';
-import { CodePaths } from './git/code-paths.ts';
+import { CodePaths, essenceOf, type Grading, hasIdleParts } from './git/code-paths.ts';
 import { ForeignRepository, GitStore, hashOf } from './git/git-store.ts';
+import { foldedName } from './git/mentioned-names.ts';
 
 const HASH = /^([\da-f]{40}|[\da-f]{64})$/;
 const MODE = { tree: '40000', submodule: '160000' } as const;
+/** Of the repositories in other folders of an upload, only so many are compared with the code. */
+const OTHER_CLONES_MAX = 5;
 
 type Files = ReadonlyMap<string, Buffer>;
 
@@ -23,25 +29,52 @@ export interface Opened {
   onAbsentRepository?: ((folder: string) => void) | undefined;
 }
 
+/** The code of a submission, and the folders of its repository that may have it. No other folder is read. */
+interface Code {
+  paths: CodePaths;
+  mayBeIn(folder: string): boolean;
+}
+
 /**
  * The commit that a submission is a copy of: the one that its clone has checked out, or that GitHub made its archive of.
  * Undefined if nothing proves that it comes from Git.
  *
- * @param files the files that are graded.
+ * @param all the files of the upload.
+ * @param graded those that are graded, which may have moved.
  */
-export function findCommit(opened: Opened, files: Files): Commit | undefined {
+export function findCommit(
+  opened: Opened,
+  { all, graded, grading }: { all: Files; graded: Files; grading?: Grading },
+): Commit | undefined {
   const { folder, archive, clone, isFromGitHub, onAbsentRepository } = opened;
+  const codeOf = (paths: CodePaths): Code => {
+    const contents = new Set(paths.built.values());
+    const places = [...all].flatMap(([path, content]) => (contents.has(content) ? path.split('/') : []));
+    const names = new Set([...(archive?.path ?? folder).split(sep), ...places].map(foldedName));
+    return {
+      paths,
+      mayBeIn: (name) => name !== 'node_modules' && (names.has(foldedName(name)) || paths.mayShadow(name)),
+    };
+  };
   if (clone !== undefined) {
-    const committed = archive ? new Map([[basename(archive.path), readFileSync(archive.path)]]) : files;
-    return checkedOut(clone, committed, onAbsentRepository);
+    const whole = archive && new CodePaths(new Map([[basename(archive.path), readFileSync(archive.path)]]), undefined);
+    return checkedOut(clone, codeOf(whole ?? new CodePaths(graded, grading)), onAbsentRepository);
   }
   const { comment = '', timeMs } = archive?.label ?? {};
   if (isFromGitHub && HASH.test(comment)) return { hash: comment, ...(timeMs !== undefined && { timeMs }) };
-  const top = wrappersIn(folder)
-    .map((place) => join(archive?.gitFolder ?? folder, place))
-    .find((each) => lstatSync(join(each, '.git'), { throwIfNoEntry: false }));
+  const base = archive?.gitFolder ?? folder;
   // The paths in an archive are those of another computer.
-  return top === undefined ? undefined : checkedOut(top, files, archive ? undefined : onAbsentRepository);
+  const commitAt = (top: string) =>
+    checkedOut(top, codeOf(new CodePaths(graded, grading)), archive ? undefined : onAbsentRepository);
+  const top = wrappersIn(folder)
+    .map((place) => join(base, place))
+    .find((each) => lstatSync(join(each, '.git'), { throwIfNoEntry: false }));
+  if (top !== undefined) return commitAt(top);
+  // A clone beside other folders may also be that of a library, so it counts only if it has the code.
+  const { files, others } = folderTree(base);
+  const tops = [...files, ...others].filter((path) => basename(path) === '.git').map(dirname);
+  const commits = graded.size === 0 ? [] : tops.sort().slice(0, OTHER_CLONES_MAX).map(commitAt);
+  return commits.find(({ hash, isChanged }) => hash !== '' && !isChanged);
 }
 
 /** The folder itself, and each folder below it that has no other beside it, as relative paths. */
@@ -55,19 +88,17 @@ function wrappersIn(folder: string, place = ''): string[] {
 }
 
 /** A commit counts only if the files could be compared with it. A damaged `.git` must not keep them from being graded. */
-function checkedOut(top: string, files: Files, onAbsent: Opened['onAbsentRepository']): Commit {
+function checkedOut(top: string, code: Code, onAbsent: Opened['onAbsentRepository']): Commit {
   try {
     const store = new GitStore(join(top, '.git'), onAbsent);
     const head = commitIn(store, store.head());
     const { hash, timeMs } = head;
-    const code = new CodePaths(files);
-    const { blobs, names } = contentsOf(store, head.tree, top);
+    const { blobs, names } = contentsOf(store, { tree: head.tree, top }, code);
     const isCommitted = (content: Buffer): boolean => blobs.has(hashOf('blob', content, hash.length));
     // Paths do not count, because graded files may have moved.
-    const isChanged = [...files].some(
+    const isChanged = [...code.paths.built].some(
       ([path, content]) =>
-        code.has(path) &&
-        (names.has(posix.basename(path)) || !code.isCompiled(path)) &&
+        (names.has(posix.basename(path)) || !code.paths.isCompiled(path)) &&
         !isCommitted(content) &&
         !isCommitted(withUnixLineEnds(content)),
     );
@@ -94,14 +125,18 @@ function commitIn(store: GitStore, hash: string): StoredCommit {
 }
 
 /** The hashes and the names of a tree's files, with those of the submodules that are there. */
-function contentsOf(store: GitStore, root: string, top: string): { blobs: Set<string>; names: Set<string> } {
-  const trees = new Map([[root, top]]);
+function contentsOf(
+  store: GitStore,
+  root: { tree: string; top: string },
+  code: Code,
+): { blobs: Set<string>; names: Set<string> } {
+  const trees = new Map([[root.tree, root.top]]);
   const blobs = new Set<string>();
   const names = new Set<string>();
   for (const [tree, folder] of trees) {
     for (const [name, { mode, hash }] of entriesOf(store, tree)) {
       names.add(name);
-      if (name === 'node_modules') continue;
+      if (isFolder(mode) && !code.mayBeIn(name)) continue;
       const place = join(folder, name);
       if (mode === MODE.tree) trees.set(hash, place);
       else if (mode !== MODE.submodule) blobs.add(hash);
@@ -119,7 +154,7 @@ function contentsOf(store: GitStore, root: string, top: string): { blobs: Set<st
 }
 
 /** The ancestors since which no code has changed, nearest first. */
-function withSameCode(store: GitStore, head: StoredCommit, code: CodePaths): NonNullable<Commit['sameCode']> {
+function withSameCode(store: GitStore, head: StoredCommit, code: Code): NonNullable<Commit['sameCode']> {
   const same: StoredCommit[] = [];
   const waiting = new Set(head.parents);
   try {
@@ -135,17 +170,26 @@ function withSameCode(store: GitStore, head: StoredCommit, code: CodePaths): Non
   return same.map(({ hash, timeMs }) => ({ hash, timeMs }));
 }
 
-function differInCode(store: GitStore, trees: readonly (string | undefined)[], code: CodePaths, prefix = ''): boolean {
+function differInCode(store: GitStore, trees: readonly (string | undefined)[], code: Code, prefix = ''): boolean {
   const sides = trees.map((tree) => entriesOf(store, tree));
   return [...new Set(sides.flatMap((entries) => [...entries.keys()]))].some((name) => {
     const both = sides.map((entries) => entries.get(name));
-    if (both[0]?.hash === both[1]?.hash || name === 'node_modules') return false;
+    if (both[0]?.hash === both[1]?.hash) return false;
     const path = prefix + name;
+    if (both.some((each) => each && !isFolder(each.mode)) && code.paths.has(path)) {
+      const essences = () => both.map((each) => `${essenceOf(path, each && store.object(each.hash, 'blob'))}`);
+      // A partial clone lacks the old content.
+      if (!hasIdleParts(path) || orElse(() => new Set(essences()).size > 1, true)) return true;
+    }
+    if (!code.mayBeIn(name)) return false;
     if (both.some((each) => each?.mode === MODE.submodule)) return true;
-    if (both.some((each) => each && each.mode !== MODE.tree) && code.has(path)) return true;
     const below = both.map((each) => (each?.mode === MODE.tree ? each.hash : undefined));
     return differInCode(store, below, code, `${path}/`);
   });
+}
+
+function isFolder(mode: string): boolean {
+  return mode === MODE.tree || mode === MODE.submodule;
 }
 
 /** By their names. An absent tree has none. */
@@ -159,7 +203,7 @@ function entriesOf(store: GitStore, hash: string | undefined): Map<string, { mod
     if (space < 0 || end < space) throw new Error('a tree is damaged');
     const mode = tree.toString('latin1', at, space);
     at = end + 1 + hash.length / 2;
-    entries.set(tree.toString('utf8', space + 1, end), { mode, hash: tree.toString('hex', end + 1, at) });
+    entries.set(textOrBytes(tree.subarray(space + 1, end)), { mode, hash: tree.toString('hex', end + 1, at) });
   }
   return entries;
 }

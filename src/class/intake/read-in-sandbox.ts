@@ -24,6 +24,7 @@ const answerSchema = z.object({
   leftOut: z.array(z.string()),
   isArranged: z.boolean().optional(),
   absentCode: z.array(z.string()).optional(),
+  outsideModules: z.array(z.tuple([z.string(), z.string()])).optional(),
   handouts: z.array(z.string()).optional(),
   testFiles: testFilesSchema.optional(),
   commit: commitSchema.optional().catch({ hash: '' }),

@@ -2,14 +2,17 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { firstNames } from '../../base/first-names.ts';
-import { codeFolderIn, handoutsAmong } from '../../submission/code-folders.ts';
+import { handoutsAmong } from '../../submission/code-folders.ts';
 import { LAB_ENTRIES } from '../../submission/lab-entries.ts';
 import type { Sign } from '../../submission/submission.ts';
-import { absentCodeIn, listsSubmodules, PROSE } from './absent-code.ts';
+import { absentCodeIn, listsSubmodules, neededAbove, PROSE } from './absent-code.ts';
 import { OverLimit, TooLarge } from './archive/archive-entry.ts';
 import { archiveEnding } from './archive/extract-archive.ts';
+import { codeRootIn, workspaceIn } from './code-root.ts';
 import { findCommit, type Opened } from './find-commit.ts';
+import type { Grading } from './git/code-paths.ts';
 import { openUpload, unusable } from './open-upload.ts';
+import { outsideModulesIn } from './outside-modules.ts';
 import { studentsAmong } from './platform-name.ts';
 import { embedsFiles, findStudentFiles, type HandoutLayout, withoutLitter } from './student-files.ts';
 import { inOrder, readSubmission, type SubmissionFiles, TOLD_MAX } from './submission-files.ts';
@@ -25,6 +28,8 @@ export interface Upload extends Pick<Opened, 'clone' | 'isFromGitHub' | 'onAbsen
   path: string;
   /** Files by which a folder with code is known. */
   signs: readonly Sign[];
+  /** The graded labs, with those that they build on; absent: all. */
+  labs?: readonly string[] | undefined;
   /** True for a folder of uploads to Canvas, which numbers files that are handed in again. */
   hasCanvasNumbers?: boolean;
   /** Present if the upload is laid over the staff's folder. */
@@ -74,12 +79,12 @@ export async function readUpload(upload: Upload, scratch: string): Promise<Submi
 
 function hasCode({ files }: SubmissionFiles, { signs, layout }: Pick<Upload, 'signs' | 'layout'>): boolean {
   if (layout !== undefined) return findStudentFiles(files, layout) !== undefined;
-  return (glomersFolderIn(files) ?? codeFolderIn(files.keys(), signs)) !== undefined;
+  return (glomersFolderIn(files) ?? codeRootIn(files, signs) ?? workspaceIn(files)) !== undefined;
 }
 
 /** @param absent collects the absent code of the upload and of its inner archives. */
 async function findCode(
-  { path, signs, hasCanvasNumbers, layout, clone, isFromGitHub, onAbsentRepository }: Upload,
+  { path, signs, labs, hasCanvasNumbers, layout, clone, isFromGitHub, onAbsentRepository }: Upload,
   scratch: string,
   { depth, absent }: { depth: number; absent: Set<string> },
 ): Promise<SubmissionFiles> {
@@ -88,6 +93,8 @@ async function findCode(
   const source = { ...unpacked, clone, isFromGitHub, onAbsentRepository };
   for (const each of read.absentCode ?? []) absent.add(each);
   const all = hasCanvasNumbers ? { ...read, ...inOrder(withoutCanvasNumbers(read.files)) } : read;
+  const commitOf = (graded: SubmissionFiles['files'], grading?: Grading) =>
+    findCommit(source, { all: all.files, graded, ...(grading && { grading }) });
   const leftOut = [...notUnpacked, ...all.leftOut];
   const tops = new Set([...all.files.keys()].map((name) => name.split('/')[0] ?? ''));
   if (studentsAmong([...tops]) > 1 && !signs.some(([file]) => all.files.has(file))) {
@@ -104,13 +111,23 @@ async function findCode(
     return {
       ...own,
       ...several,
-      commit: findCommit(source, own.files),
+      commit: commitOf(own.files, { signs, layout }),
       leftOut: told([...leftOut, ...unopened.map((name) => `${name} (an archive beside the code)`), ...own.leftOut]),
     };
   }
-  const { part, arranged } = layout === undefined ? labsIn(all, signs, leftOut) : {};
-  if (part !== undefined && arranged === undefined)
-    return { ...part, ...several, commit: findCommit(source, part.files) };
+  const { root, arranged, isGlomers } = layout === undefined ? labsIn(all.files, signs) : {};
+  const gradedIn = async (root: string): Promise<SubmissionFiles> => {
+    const part = partOf(all, root, leftOut);
+    for (const each of neededAbove(all.files, root)) absent.add(each);
+    const outsideModules = await outsideModulesIn(all.files, { graded: part.files, signs, scratch });
+    return {
+      ...part,
+      ...several,
+      outsideModules,
+      commit: commitOf(part.files, isGlomers ? undefined : { signs, labs }),
+    };
+  };
+  if (root !== undefined && arranged === undefined) return gradedIn(root);
 
   const archives = [...all.files].filter(([name]) => archiveEnding(name) !== undefined);
   const opened = new Map<string, SubmissionFiles>();
@@ -124,7 +141,10 @@ async function findCode(
     const copy = join(inner, `archive${archiveEnding(name)}`);
     writeFileSync(copy, content);
     try {
-      const files = await findCode({ path: copy, signs, layout }, join(inner, 'files'), { depth: depth + 1, absent });
+      const files = await findCode({ path: copy, signs, labs, layout }, join(inner, 'files'), {
+        depth: depth + 1,
+        absent,
+      });
       if (hasCode(files, { signs, layout })) opened.set(name, files);
       else leftOut.push(`${name} (contains no lab module)`, ...files.leftOut);
     } catch (error) {
@@ -141,12 +161,14 @@ async function findCode(
   }
   const [found] = opened.values();
   if (found === undefined && arranged !== undefined)
-    return { ...inOrder(arranged), leftOut: told(leftOut), isArranged: true, commit: findCommit(source, all.files) };
+    return { ...inOrder(arranged), leftOut: told(leftOut), isArranged: true, commit: commitOf(all.files) };
+  const workspace = found === undefined && layout === undefined ? workspaceIn(all.files) : undefined;
+  if (workspace !== undefined) return gradedIn(workspace);
   const others = [...all.files.keys()].filter((name) => !opened.has(name));
   return {
     ...(found ?? all),
     // An archive that is committed to a clone has the time of the clone's commit.
-    commit: findCommit(source, new Map(archives.filter(([name]) => opened.has(name)))) ?? found?.commit,
+    commit: commitOf(new Map(archives.filter(([name]) => opened.has(name)))) ?? found?.commit,
     leftOut: told([
       ...(found?.leftOut ?? []),
       ...leftOut,
@@ -170,7 +192,7 @@ async function readWithinLimits(
       const read = {
         ...all,
         ...(isWanted && inOrder(new Map([...all.files].filter(([path]) => isWanted(path))))),
-        absentCode: absentCodeIn(all.files, [...links, ...(all.links ?? [])]),
+        absentCode: absentCodeIn(all.files, [...links, ...(all.links ?? [])], [...all.files.keys(), ...leftOut]),
       };
       if (isWanted === undefined) return { read, opened, notUnpacked: leftOut };
       const mayHaveCode = hasCode(read, upload) || [...read.files.keys()].some((name) => archiveEnding(name));
@@ -191,18 +213,20 @@ function isTooLarge(error: unknown): boolean {
 
 /** The folder with code for our own tests, and the Go files in their folders if they came without. */
 function labsIn(
-  all: SubmissionFiles,
+  files: ReadonlyMap<string, Buffer>,
   signs: readonly Sign[],
-  leftOut: readonly string[],
-): { part?: SubmissionFiles | undefined; arranged?: Map<string, Buffer> | undefined } {
-  const ofGlomers = glomersFolderIn(all.files);
-  if (ofGlomers !== undefined) return { part: partOf(all, ofGlomers, leftOut) };
-  const root = codeFolderIn(all.files.keys(), signs);
-  const part = root === undefined ? undefined : partOf(all, root, leftOut);
-  const hasLayout = [...(part?.files.keys() ?? [])].some(
-    (name) => IN_HAND_OUT.test(name) || /\.[cm]?[jt]s$/.test(name),
+): { root?: string | undefined; arranged?: Map<string, Buffer> | undefined; isGlomers?: true } {
+  const ofGlomers = glomersFolderIn(files);
+  if (ofGlomers !== undefined) return { root: ofGlomers, isGlomers: true };
+  const root = codeRootIn(files, signs);
+  const prefix = root ? `${root}/` : '';
+  const hasLayout = [...files.keys()].some(
+    (name) =>
+      root !== undefined &&
+      name.startsWith(prefix) &&
+      (IN_HAND_OUT.test(name.slice(prefix.length)) || SCRIPT.test(name)),
   );
-  return { part, arranged: hasLayout ? undefined : arrangeGo(all.files) };
+  return { root, arranged: hasLayout ? undefined : arrangeGo(files) };
 }
 
 /** The files of one folder. Code and archives that lie elsewhere are named. */

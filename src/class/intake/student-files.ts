@@ -6,7 +6,7 @@ import { isVendored } from '../../base/is-vendored.ts';
 import { digestOf } from '../../submission/cache.ts';
 import { isSource, mayBeNeeded } from '../../submission/handout/lay-over.ts';
 import { archiveEnding } from './archive/extract-archive.ts';
-import { inOrder, type SubmissionFiles } from './submission-files.ts';
+import { inOrder, type SubmissionFiles, TOLD_MAX } from './submission-files.ts';
 
 type Files = SubmissionFiles['files'];
 
@@ -19,6 +19,8 @@ export interface HandoutLayout {
 
 const TEST_FILES_MAX = 40;
 const DIGEST_CHARS = 12;
+/** A comment, a literal, a word or a sign. */
+const GO_TOKEN = /\/\/.*|\/\*[\s\S]*?(?:\*\/|$)|"(?:\\.|[^"\\\n])*"?|'(?:\\.|[^'\\\n])*'?|`[^`]*`?|\w+|\S/g;
 
 /** A folder of the upload, and the folder of the handout that it stands for. Each is empty or ends in `/`. */
 interface Shift {
@@ -36,7 +38,10 @@ interface Fit extends Shift {
 
 export function layoutOf(files: Files, studentFiles: readonly string[]): HandoutLayout {
   const sources = [...files].filter(([path]) => path.endsWith('.go') && !isVendored(path));
-  return { studentFiles, sources: sources.map(([path, content]) => [path, packageOf(content), textDigest(content)]) };
+  return {
+    studentFiles,
+    sources: sources.map(([path, content]) => [path, packageOf(content), textDigest(path, content)]),
+  };
 }
 
 /**
@@ -64,15 +69,29 @@ export function findStudentFiles(files: Files, layout: HandoutLayout): Submissio
     else if (isSource(path)) {
       if (!staffs.has(target ?? '')) leftOut.push(`${path} (not among the files to submit)`);
       const place = shift === undefined ? besideItsPackage(path, content, layout) : target;
-      if (place && mayBeNeeded(place) && !isWanted(place, layout) && staffs.get(place) !== textDigest(content))
+      if (place && mayBeNeeded(place) && !isWanted(place, layout) && staffs.get(place) !== textDigest(place, content))
         ignored.set(place, content);
     }
   }
   const edited = [...files].flatMap(([path, content]) => {
     const target = targets.get(path) ?? '';
-    return staffs.has(target) && staffs.get(target) !== textDigest(content) ? [[target, content] as const] : [];
+    return staffs.has(target) && staffs.get(target) !== textDigest(target, content) ? [[target, content] as const] : [];
   });
-  return { ...inOrder(new Map([...ignored, ...taken])), leftOut, testFiles: testFilesIn(new Map(edited)) };
+  const isChanged = (target: string, content: Buffer | undefined) =>
+    content !== undefined && staffs.get(target) !== textDigest(target, content);
+  const begun = new Set([...taken].flatMap(([path, content]) => (isChanged(path, content) ? posix.dirname(path) : [])));
+  const hidden = fits.filter(
+    ({ source, target }) =>
+      staffs.has(target) && !begun.has(posix.dirname(target)) && isChanged(target, files.get(source)),
+  );
+  const folders = [shift?.from ?? '', ...hidden.map(({ from }) => from)].map((from) => from.slice(0, -1) || '.');
+  return {
+    ...inOrder(new Map([...ignored, ...taken])),
+    leftOut,
+    testFiles: testFilesIn(new Map(edited)),
+    // The graded copy of a package is untouched, and another one is not.
+    ...(hidden.length > 0 && { handouts: [...new Set(folders)].slice(0, TOLD_MAX) }),
+  };
 }
 
 /** The Go tests among some files: each one's name with that of its folder, and the start of its digest. */
@@ -80,7 +99,7 @@ export function testFilesIn(files: Files): [name: string, digest: string][] {
   const tests = [...files].filter(([path]) => path.endsWith('_test.go') && !isVendored(path));
   return tests
     .slice(0, TEST_FILES_MAX)
-    .map(([path, content]) => [path.split('/').slice(-2).join('/'), textDigest(content).slice(0, DIGEST_CHARS)]);
+    .map(([path, content]) => [path.split('/').slice(-2).join('/'), textDigest(path, content).slice(0, DIGEST_CHARS)]);
 }
 
 /** Those of a submission's files that are graded. */
@@ -93,7 +112,7 @@ export function changedFiles(files: Files, layout: HandoutLayout): string[] {
   const folders = new Set([...gradedFiles(files, layout).keys()].map((path) => posix.dirname(path)));
   return layout.sources.flatMap(([path, , digest]) => {
     const content = files.get(path);
-    const isChanged = content === undefined ? folders.has(posix.dirname(path)) : textDigest(content) !== digest;
+    const isChanged = content === undefined ? folders.has(posix.dirname(path)) : textDigest(path, content) !== digest;
     return isChanged && isWanted(path, layout) ? path : [];
   });
 }
@@ -102,8 +121,12 @@ function isWanted(path: string, { studentFiles }: HandoutLayout): boolean {
   return (isSource(path) || !path.endsWith('.go')) && matchesGlobs(studentFiles, path);
 }
 
-function textDigest(content: Buffer): string {
-  return digestOf(content.toString().replaceAll('\r', '').trim());
+/** Line ends do not count, and in a test neither do comments and spaces. */
+function textDigest(path: string, content: Buffer): string {
+  const text = content.toString().replaceAll('\r', '').trim();
+  if (!path.endsWith('_test.go')) return digestOf(text);
+  const tokens = text.match(GO_TOKEN) ?? [];
+  return digestOf(tokens.filter((token) => !/^\/(\*|\/(?!go:))/.test(token)).join(' '));
 }
 
 /** The path in the handout of a file that came without its folder. */

@@ -30,6 +30,8 @@ export interface SubmissionFiles {
   links?: string[];
   /** See `absentCodeIn`. */
   absentCode?: string[] | undefined;
+  /** See `outsideModulesIn`. */
+  outsideModules?: [lab: string, path: string][] | undefined;
   /** True if Go files came without their folders, and have been put into them. */
   isArranged?: boolean | undefined;
   /** Its copies of the course's tests, as in a `ClassEntry`. */

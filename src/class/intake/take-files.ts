@@ -20,6 +20,8 @@ export interface TakeOptions {
   entries: Readonly<Record<string, string>>;
   /** The course's labs, whose modules show where the code is. Absent: ours. */
   labs?: readonly LabEntry[] | undefined;
+  /** Those that are graded, or may be once the class's handouts have shown the course; absent: all. */
+  gradedLabs?: readonly LabEntry[] | undefined;
   /** The folder for the files. Each submission gets a subfolder named after its digest. */
   codeFolder: string;
   /** The sandbox in which submissions are read. */
@@ -41,6 +43,7 @@ export type TakenFiles =
       | 'isArranged'
       | 'handouts'
       | 'absentCode'
+      | 'outsideModules'
       | 'commit'
       | 'isFromPossibleDownload'
     >
@@ -49,7 +52,7 @@ export type TakenFiles =
 /** Reads a submission in the sandbox, and keeps a copy of its code. */
 export async function takeFiles(
   found: FoundSubmission,
-  { codeFolder, entries, labs, sandbox, layout, before = [] }: TakeOptions,
+  { codeFolder, entries, labs, gradedLabs, sandbox, layout, before = [] }: TakeOptions,
   scratch: string,
 ): Promise<TakenFiles> {
   const { uploads, problem, platform, clone, isFromGitHub, isFromPossibleDownload } = found;
@@ -60,9 +63,11 @@ export async function takeFiles(
     const place = resolve(inOnePlace(uploads, joined));
     // Git knows a worktree by its real path, and the sandbox has no links.
     path = join(realPath(dirname(place)), basename(place));
-    const configured = Object.values(entries).map((file): Sign => [file.toLowerCase(), file]);
+    const configured = Object.entries(entries).map(([lab, file]): Sign => [file.toLowerCase(), lab]);
+    const built = gradedLabs && [...new Set(gradedLabs.flatMap(withFoundations))];
     const upload = {
       path,
+      labs: built,
       layout,
       clone,
       isFromGitHub,
@@ -70,7 +75,7 @@ export async function takeFiles(
       hasCanvasNumbers: platform === 'Canvas' && place === joined,
     };
     const read = await readInSandbox(upload, sandbox);
-    const { leftOut, handouts, commit, absentCode = [] } = read;
+    const { leftOut, handouts, commit, absentCode = [], outsideModules = [] } = read;
     // Up to 0.5.0 a run kept only the files that are graded. The same upload must not become a new one.
     const graded = layout && inOrder(gradedFiles(read.files, layout));
     const older = before.find((entry) => entry.digest === graded?.digest && entry.changedFiles === undefined);
@@ -84,8 +89,9 @@ export async function takeFiles(
       digest,
       leftOut: handouts ? [...leftOut, `all but the outermost of the handouts ${handouts.join(', ')}`] : leftOut,
       ...(handouts && { handouts }),
-      ...(commit && { commit }),
+      ...(commit && { commit: { ...commit, ...(built && !layout && { labs: built }) } }),
       ...(absentCode.length > 0 && { absentCode }),
+      ...(outsideModules.length > 0 && { outsideModules }),
       ...(layout && !older && { changedFiles: changedFiles(files, layout) }),
       ...(testFiles.length > 0 && { testFiles }),
       ...(isArranged && { isArranged }),
@@ -100,6 +106,11 @@ export async function takeFiles(
   } finally {
     rmSync(joined, { recursive: true, force: true });
   }
+}
+
+/** The names of a lab, and of those whose code is built with it. */
+function withFoundations({ name, companions = [], observesRaft }: LabEntry): string[] {
+  return [name, ...companions.flatMap(withFoundations), ...(observesRaft ? ['raft'] : [])];
 }
 
 /** The path of a submission. Several uploads, or a single file, are copied into a folder under their own names. */

@@ -5,13 +5,16 @@ import { firstNames } from '../../base/first-names.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { realPath, shownPath } from '../../base/paths.ts';
 import { printNotes } from '../../base/print-notes.ts';
+import { remembered } from '../../base/remembered.ts';
 import { temporaryFolder } from '../../base/temporary-folder.ts';
-import { absentCodeIn, listsSubmodules } from '../../class/intake/absent-code.ts';
-import { stubsIn } from '../../class/intake/class-code.ts';
+import { absentCodeIn, mayPointToCode } from '../../class/intake/absent-code.ts';
 import { submissionAt } from '../../class/intake/find-submissions.ts';
+import { isArchive } from '../../class/intake/outside-modules.ts';
 import { readHandout } from '../../class/intake/staff-files.ts';
+import { stubsIn } from '../../class/intake/stray-code.ts';
 import { IGNORED_FOLDERS, readSubmission, TOLD_MAX } from '../../class/intake/submission-files.ts';
 import { takeFiles } from '../../class/intake/take-files.ts';
+import { CONFIG_NAME } from '../../config/config-name.ts';
 import { findIsolation } from '../../execution/isolation.ts';
 import { unbuiltRun } from '../../execution/unbuilt-run.ts';
 import { entriesOf } from '../../labs/courses/course.ts';
@@ -20,6 +23,7 @@ import type { ReportDocument } from '../../report/document.ts';
 import { handoutsBelow } from '../../submission/code-folders.ts';
 import { signsFor } from '../../submission/find-submission.ts';
 import { folderTree } from '../../submission/folder-tree.ts';
+import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { type HandIn, reviewItemOf } from '../../verdict/hand-in.ts';
 import { ruled } from '../../verdict/ruling.ts';
 import type { FinishedRun } from '../../verdict/run-result.ts';
@@ -54,25 +58,27 @@ export async function findCode({
   const has = (file: string) => existsSync(join(folder, file));
   const labs = entriesOf(course);
   const usual = [...signsFor(labs).map(([file]) => file), ...Object.values(entries)].filter(has);
-  const withStubs = handout === undefined ? labs : [];
-  const stubsAt = (code: string) => new Map(withStubs.map((lab) => [lab.name, stubsIn(code, [lab], entries)]));
-  // Loose Go files may come with their go.mod.
-  if (layout === undefined && usual.some((file) => file !== 'go.mod')) {
-    const handouts = handoutsBelow(folder).map((path) => relative(folder, path) || '.');
-    return {
-      ...NO_COPY,
-      withReview: reviewBy({ ...(handouts.length > 1 && { handouts }), ...absentCodeAt(folder) }, stubsAt(folder)),
-    };
-  }
+  const stubsAt = (code: string) => remembered((lab: LabEntry) => stubsIn(code, handout ? [] : [lab], entries));
   const codeFolder = temporaryFolder('labs-code-');
-  const { sandbox } = findIsolation({ limits, isStrict: false }).isolation;
-  const taken = await takeFiles(submissionAt(folder), { entries, labs, codeFolder, sandbox, layout }, codeFolder);
+  const take = () => {
+    const { sandbox } = findIsolation({ limits, isStrict: false }).isolation;
+    return takeFiles(submissionAt(folder), { entries, labs, codeFolder, sandbox, layout }, codeFolder);
+  };
+  // Loose Go files may come with their go.mod.
+  if (layout === undefined && usual.some((file) => file !== 'go.mod' && file !== CONFIG_NAME)) {
+    const handouts = handoutsBelow(folder).map((path) => relative(folder, path) || '.');
+    const taken = ownFilesIn(folder).some(isArchive) ? await take() : undefined;
+    const outsideModules = (taken && 'digest' in taken && taken.outsideModules) || [];
+    const handIn = { ...(handouts.length > 1 && { handouts }), ...absentCodeAt(folder), outsideModules };
+    return { ...NO_COPY, withReview: reviewBy(handIn, stubsAt(folder)) };
+  }
+  const taken = await take();
   if ('digest' in taken) {
     const copy = join(codeFolder, taken.digest);
     return { ...foundCode(copy, folder), withReview: reviewBy(taken, stubsAt(copy)) };
   }
   printNotes('note', [taken.question]);
-  return { ...NO_COPY, withReview: reviewBy(taken, new Map()) };
+  return { ...NO_COPY, withReview: reviewBy(taken, () => ({})) };
 }
 
 /** Code in its usual place is built there, so a link is absent only if it leads nowhere. */
@@ -81,7 +87,7 @@ function absentCodeAt(folder: string): HandIn {
   const read = orError(() =>
     readSubmission(folder, (path) => {
       paths.push(path);
-      return listsSubmodules(path);
+      return mayPointToCode(path);
     }),
   );
   if (read instanceof LabsError) return {};
@@ -90,10 +96,10 @@ function absentCodeAt(folder: string): HandIn {
   return absentCode.length === 0 ? {} : { absentCode };
 }
 
-function reviewBy(ofUpload: HandIn, byLab: ReadonlyMap<string, HandIn>): FoundCode['withReview'] {
+function reviewBy(ofUpload: HandIn, ofLab: (lab: LabEntry) => HandIn): FoundCode['withReview'] {
   return (results) =>
     results.map((result) => {
-      const item = reviewItemOf({ ...ofUpload, ...byLab.get(result.plannedRun.test.entry.name) }, [result.run]);
+      const item = reviewItemOf({ ...ofUpload, ...ofLab(result.plannedRun.test.entry) }, [result.run]);
       if (item === undefined) return result;
       const { failure } = result.run;
       const details = failure && ofUpload.question === undefined ? new Set([failure.message, failure.actual]) : [];
@@ -103,9 +109,13 @@ function reviewBy(ofUpload: HandIn, byLab: ReadonlyMap<string, HandIn>): FoundCo
     });
 }
 
+function ownFilesIn(submission: string): string[] {
+  return folderTree(submission, (folder) => !IGNORED_FOLDERS.has(basename(folder))).files;
+}
+
 function foundCode(copy: string, submission: string): Omit<FoundCode, 'withReview'> {
   // A name that is not UTF-8 cannot be looked up again.
-  const paths = folderTree(submission, (folder) => !IGNORED_FOLDERS.has(basename(folder))).files.filter(existsSync);
+  const paths = ownFilesIn(submission).filter(existsSync);
   const candidates = groupBy(paths, (path) => basename(path));
   const files = folderTree(copy).files.map((path) => {
     const [name, content] = [relative(copy, path), readFileSync(path)];

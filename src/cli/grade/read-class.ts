@@ -16,17 +16,20 @@ import { takePackages } from '../../class/intake/take-packages.ts';
 import { withAdjustments } from '../../class/people/adjustments.ts';
 import { requireOneStoredAssignment } from '../../class/people/people-in-table.ts';
 import type { ClassResults } from '../../class/record/class-results.ts';
-import { courseOfSpec } from '../../class/record/grade-spec.ts';
+import { courseOfSpec, type GradeSpec } from '../../class/record/grade-spec.ts';
 import type { ClassEntry } from '../../class/record/journal-record.ts';
 import { labsOfSpec, openUnits, unitsOf } from '../../class/record/units.ts';
 import { idsByPseudonym } from '../../class/run/private-names.ts';
 import type { RunFolder } from '../../class/run/run-folder.ts';
 import { glanceAtTests, listTests } from '../../config/handout/list-tests.ts';
 import { type Course, entriesOf } from '../../labs/courses/course.ts';
+import { YEARS } from '../../labs/courses/years.ts';
 import { labTreeOf } from '../../plan/workspace.ts';
 import { containsLab, folderOf, type LabTree } from '../../submission/go/go-target.ts';
 import { misfitOf } from '../../submission/go/signatures/misfit.ts';
 import { unknownMains } from '../../submission/go/unknown-mains.ts';
+import { orNothing } from '../../submission/or-nothing.ts';
+import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { isPortOf } from '../../testkit/lab-test/lab-test.ts';
 import { endBusy, showBusy, turnBusy } from '../spinner.ts';
 import type { ClassToGrade, GradePlan, Remarks, Submissions } from './grade-plan.ts';
@@ -45,6 +48,7 @@ export async function readClass(plan: GradePlan, source: Submissions): Promise<C
     policy: plan.spec.latePolicy,
     entries: plan.spec.entries,
     labs: entriesOf(courseOfSpec(plan.spec)),
+    gradedLabs: hasCode ? possibleLabs(plan.spec, source) : undefined,
     codeFolder,
     layout: handout?.layout,
     jobs: plan.workers.jobs,
@@ -69,6 +73,13 @@ export async function readClass(plan: GradePlan, source: Submissions): Promise<C
   ];
   const remarks = { notes: [...rules.notes, ...notes], warnings: sealed ? [] : warnings, lastWarnings: warnings };
   return { spec, entries, handout, goVersion, ...remarks };
+}
+
+/** The labs that may be graded. In a new run, the class's handouts may still give the parts' numbers another meaning. */
+function possibleLabs(spec: GradeSpec, { stored, rulesFor }: Submissions): LabEntry[] {
+  const isOpen = stored === undefined && spec.handout === undefined && spec.latePolicy !== null;
+  const others = isOpen ? YEARS.flatMap(({ id }) => orNothing(() => rulesFor(id).spec) ?? []) : [];
+  return [spec, ...others].flatMap(labsOfSpec);
 }
 
 /**

@@ -1,10 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { basename, relative, sep } from 'node:path';
 import { firstNames } from '../../base/first-names.ts';
-import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { folderTree } from '../folder-tree.ts';
 import { orNothing } from '../or-nothing.ts';
-import { mayBeSolution, usualPlaces } from './locate.ts';
 
 const TOLD_MAX = 3;
 
@@ -24,17 +22,4 @@ export function hiddenSourceNotes(folder: string): string[] {
   return [
     `imports of ${names} get the JavaScript file instead of the TypeScript file beside it; if it is compiled output, delete it`,
   ];
-}
-
-/** The changed modules of a lab anywhere in a folder, as relative paths. A stub at one of the usual places hides them. */
-export function changedModules(folder: string, { name, exports, stubs }: LabEntry): string[] {
-  const places = usualPlaces(name);
-  return folderTree(folder)
-    .files.filter((path) => {
-      const way = `/${wayTo(path, folder).toLowerCase()}`;
-      if (!places.some((place) => way.endsWith(`/${place}`))) return false;
-      return mayBeSolution(path, { name, stubs }) && exports.every((each) => textOf(path).includes(each));
-    })
-    .map((path) => wayTo(path, folder))
-    .sort();
 }

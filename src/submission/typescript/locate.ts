@@ -1,11 +1,12 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join, resolve, sep } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { packagePath } from '../../base/package-path.ts';
 import { shownPath } from '../../base/paths.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { fileAt } from '../file-at.ts';
+import { folderTree } from '../folder-tree.ts';
 import { chooseProgram } from '../glomers/choose-program.ts';
 import { findPrograms } from '../glomers/find-programs.ts';
 import { LAB_ENTRIES } from '../lab-entries.ts';
@@ -89,7 +90,6 @@ export function locateEntry(folder: string, entry: LabEntry, configured: string 
   const path =
     configured === undefined ? conventionalModule(root, entry.name, entry.stubs) : fileAt(join(root, configured));
   if (path !== undefined) return path;
-  const hasCode = LAB_ENTRIES.some(({ name }) => conventionalModule(root, name) !== undefined);
   const shown = shownPath(root);
   throw new LabsError(
     'no-entry',
@@ -97,10 +97,33 @@ export function locateEntry(folder: string, entry: LabEntry, configured: string 
     {
       hint:
         configured === undefined
-          ? `expected ${entry.name}.ts (or src/${entry.name}.ts, or ${entry.name}/index.ts) that exports ${entry.exports.join(' and ')}; \`labs init\` writes one${hasCode ? '' : `. ${ELSEWHERE}`}`
+          ? adviceOnAbsentModule(root, entry)
           : `grading.config.json names ${configured}, which is not a file`,
     },
   );
+}
+
+function adviceOnAbsentModule(root: string, entry: LabEntry): string {
+  const { name, exports } = entry;
+  const [other] = changedModules(root, entry);
+  if (other !== undefined)
+    return `there is one in ${shownPath(dirname(other))}: name that folder with "submission" in grading.config.json, or with --submission`;
+  const hasCode = LAB_ENTRIES.some((lab) => conventionalModule(root, lab.name) !== undefined);
+  return `expected ${name}.ts (or src/${name}.ts, or ${name}/index.ts) that exports ${exports.join(' and ')}; \`labs init\` writes one${hasCode ? '' : `. ${ELSEWHERE}`}`;
+}
+
+/** The absolute paths of a lab's changed modules anywhere below a folder. */
+export function changedModules(folder: string, { name, exports, stubs }: LabEntry): string[] {
+  const places = usualPlaces(name);
+  return folderTree(folder)
+    .files.filter((path) => {
+      const way = path.slice(folder.length).replaceAll(sep, '/').toLowerCase();
+      if (!places.some((place) => way.endsWith(`/${place}`))) return false;
+      const text = orNothing(() => readFileSync(path, 'utf8')) ?? '';
+      const hasExports = /\bexport \*/.test(text) || exports.every((each) => text.includes(each));
+      return hasExports && mayBeSolution(path, { name, stubs });
+    })
+    .sort();
 }
 
 /** The absolute path of a lab's module at one of the usual places; undefined when there is none. A stub counts only if it is alone. */

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { closeSync, existsSync, lstatSync, openSync, readdirSync, readSync } from 'node:fs';
+import { closeSync, existsSync, lstatSync, openSync, readdirSync, readlinkSync, readSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { inflateSync } from 'node:zlib';
 import { realPath } from '../../../base/paths.ts';
@@ -60,21 +60,23 @@ export class GitStore {
   }
 
   /**
-   * Anybody can point to another repository, and so to its `HEAD`. That of a worktree or a submodule points back.
-   * Borrowed objects need no such check, because their hashes prove them.
+   * Anybody can point to another clone's repository, and so to its `HEAD`. That of a worktree or a submodule names its folder, which
+   * may have been moved since. Borrowed objects need no such check, because their hashes prove them.
    */
   #isOwn(git: string): boolean {
     const [own = git, common] = this.#folders;
     if (own === git) return common === undefined && lstatSync(git).isDirectory();
     const worktree = /^\s*worktree = "?(.+?)"?\r?$/m.exec(this.#text(join(own, 'config')) ?? '')?.[1];
     const back = this.#text(join(own, 'gitdir'))?.trim() ?? (worktree && join(worktree, '.git'));
-    const isPart = common === undefined || own === join(common, 'worktrees', basename(own));
-    return isPart && back !== undefined && realPath(resolve(own, back)) === realPath(git);
+    if (!existsSync(own) || (common !== undefined && own !== join(common, 'worktrees', basename(own)))) return false;
+    if (back === undefined) return basename(own) !== '.git';
+    return realPath(resolve(own, back)) === realPath(git) || !existsSync(resolve(own, back));
   }
 
   /** Adds the objects of a clone, such as a submodule, and returns its folders of Git. */
   include(git: string): string[] {
-    const named = /^gitdir: (.+)/.exec(this.#text(git) ?? '')?.[1];
+    const isLink = lstatSync(git, { throwIfNoEntry: false })?.isSymbolicLink();
+    const named = isLink ? readlinkSync(git) : /^gitdir: (.+)/.exec(this.#text(git) ?? '')?.[1];
     const own = named === undefined ? git : resolve(dirname(git), named);
     if (named !== undefined && !existsSync(own)) this.#onAbsent?.(own.replace(/\/worktrees\/[^/]+$/, ''));
     const common = resolve(own, this.#text(join(own, 'commondir'))?.trim() ?? '.');

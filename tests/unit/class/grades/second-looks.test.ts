@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { secondLooks } from '../../../../src/class/grades/second-looks.ts';
-import { findStudentFiles, layoutOf } from '../../../../src/class/intake/student-files.ts';
+import { findStudentFiles, layoutOf, testFilesIn } from '../../../../src/class/intake/student-files.ts';
 import { classPages } from '../../../../src/class/pages/class-pages.ts';
 import { classOf, gradeOf, run } from './small-class.ts';
 
@@ -37,6 +37,24 @@ it.each([
   expect(document.submissions.flatMap(({ id, editedTests }) => (editedTests ? id : []))).toEqual(edited);
   expect(document.submissions.map(({ score }) => score)).toEqual(digests.map(() => 3));
   expect(new Map(classPages(document)).get('index.html').includes('has edited the tests')).toBe(edited.length > 0);
+});
+
+it.each([
+  ['a blank line', 'x := "a // b"\n\ny()', false],
+  ['comments', '//\n/* mine */ x := "a // b" // why\ny()', false],
+  ['spaces', '\tx:="a // b"\r\n  y()', false],
+  ['a text that looks like a comment', 'x := "a // c"\ny()', true],
+  ['a line that has become a comment', 'x := "a // b"\n// y()', true],
+  ['a directive', '//go:build never\nx := "a // b"\ny()', true],
+])('whether a test counts as edited after a change of %s', (_, text, isEdited) => {
+  const filesWith = (code) =>
+    new Map([
+      ['raft/raft.go', Buffer.from('package raft')],
+      ['raft/a_test.go', Buffer.from(`package raft\n${code}`)],
+    ]);
+  const [original, changed] = ['x := "a // b"\ny()', text].map(filesWith);
+  expect(testFilesIn(changed)[0][1] !== testFilesIn(original)[0][1]).toBe(isEdited);
+  expect(findStudentFiles(changed, layoutOf(original, ['raft/raft.go'])).testFiles).toHaveLength(Number(isEdited));
 });
 
 it('with a handout, only a test file that differs from the staff’s is noted', () => {

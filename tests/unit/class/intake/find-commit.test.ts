@@ -1,17 +1,19 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { packagePath } from '../../../../src/base/package-path.ts';
 import { GitStore } from '../../../../src/class/intake/git/git-store.ts';
 import { readUpload } from '../../../../src/class/intake/read-upload.ts';
+import { layoutOf } from '../../../../src/class/intake/student-files.ts';
 import type { Commit } from '../../../../src/class/record/journal-record.ts';
-import { SIGNS } from '../../../../src/submission/find-submission.ts';
+import { SIGNS, signsFor } from '../../../../src/submission/find-submission.ts';
 import { folderWith } from '../../../cli/labs.ts';
 import { commit, git } from '../../../clones.ts';
 import { writeFiles } from '../../../hand-ins.ts';
 
 const [FIRST, SECOND] = ['2026-10-01T12:00:00Z', '2026-10-04T12:00:00Z'];
-const CODE = 'export function makeRaft() {}\n';
+const CODE = "import './log'; export function makeRaft() {}\n";
 
 async function commitOf(path: string, isFromGitHub = false): Promise<Commit | undefined> {
   return (await readUpload({ path, signs: SIGNS, isFromGitHub }, join(folderWith({}), 'scratch'))).commit;
@@ -91,13 +93,29 @@ test.each<[string, (clone: string) => unknown, string]>([
   ['compiled output that nothing imports', (clone) => void writeFiles(clone, { 'raft.js': '1' }), 'second dated'],
   ['new settings', (clone) => void writeFiles(clone, { 'tsconfig.json': '{}' }), 'second dated changed'],
   ['a worktree', (clone) => made(clone, ['worktree', 'add', '-b', 'due', '../other', 'HEAD~']), 'first dated'],
-  ['a moved worktree', moved, 'unreadable foreign'],
+  ['a moved worktree', moved, 'second dated'],
   [
     'a moved worktree that is repaired',
     (clone) => [moved(clone), git(join(clone, '../moved'), ['worktree', 'repair'])][0],
     'second dated',
   ],
-  ['a separate repository', separate, 'unreadable foreign'],
+  ['a separate repository', separate, 'second dated'],
+  [
+    'a link to the repository',
+    (clone) => [renameSync(join(clone, '.git'), join(clone, '../store')), symlinkSync('../store', join(clone, '.git'))],
+    'second dated',
+  ],
+  [
+    'a clone beside another folder',
+    (clone) => ({ path: writeFiles(join(clone, '..'), { 'report/a.md': '' }) }),
+    'second dated',
+  ],
+  [
+    'the clone of a library beside the code',
+    (clone) => ({ path: writeFiles(join(clone, '..'), { 'raft.ts': CODE, 'report/a.md': '' }) }),
+    'none',
+  ],
+  ['a new file that nothing imports', (clone) => void writeFiles(clone, { 'plot.ts': '1' }), 'second dated'],
   [
     'a separate repository with core.worktree',
     (clone) => {
@@ -187,16 +205,103 @@ test.each<[string, Record<string, string>, boolean]>([
   ['a README', { 'README.md': '# Mine' }, true],
   ['the files of the platform', { '.github/workflows/grade.yml': 'on: push', '.classroom50.yaml': 'a: 1' }, true],
   ['a source file', { 'raft.ts': `${CODE}// 2\n` }, false],
-  ['a source file in a new folder', { 'a/b/log.ts': '' }, false],
+  ['a source file in a new folder', { 'log/index.ts': '' }, false],
   ['an imported file', { 'times.json': '2' }, false],
   ['an embedded file', { 'data/a.txt': '2' }, false],
   ['the settings', { 'package.json': '{}' }, false],
 ])('a commit of %s keeps the code of its parent only if no build reads it', async (_, files, isSame) => {
   const clone = join(folderWith({}), 'clone');
-  const code = { 'raft.ts': CODE, 'a.ts': "import './times.json';", 'times.json': '1', 'a.go': '//go:embed data\n' };
+  const code = {
+    'raft.ts': `import './a.ts'; ${CODE}`,
+    'a.ts': "import './times.json';",
+    'times.json': '1',
+    'a.go': '//go:embed data\n',
+  };
   const first = commit(clone, code, FIRST);
   commit(clone, files, SECOND);
   expect((await commitOf(clone))?.sameCode).toEqual(isSame ? [{ hash: first, timeMs: Date.parse(FIRST) }] : undefined);
+});
+
+const TEMPLATE = (name: string) => readFileSync(packagePath('templates', 'workspace', name), 'utf8');
+const WORKSPACE = {
+  'box.ts': "import type { Env } from 'labs/box';\nimport { a } from './steps.js';",
+  'steps.ts': "import 'labs/lab';",
+  'raft.ts': CODE,
+  'box/lab.ts': '',
+  'box/stubs/box.ts': '',
+  'tsconfig.json': TEMPLATE('tsconfig.json').replace('"./types/labs/*"', '$&, "./*/lab.ts"'),
+  'package.json': '{ "devDependencies": { "labs-6824": "1" } }',
+  'types/labs/package.json': '{ "exports": { "./*": { "types": "./*.d.ts", "default": "./*.sdk.js" } } }',
+  'grading.config.json': '{ "labs": ["box"] }',
+};
+const HANDOUT = {
+  'src/go.mod': 'module 6.824',
+  'src/raft/raft.go': 'package raft\nimport "6.824/util"',
+  'src/raft/config.go': 'package raft',
+  'src/util/util.go': 'package util',
+  'src/kvraft/server.go': 'package kvraft',
+  'src/labrpc/labrpc.go': 'package labrpc',
+};
+const staffFiles = new Map(Object.entries(HANDOUT).map(([path, text]) => [path, Buffer.from(text)]));
+const GRADINGS = {
+  box: [WORKSPACE, { signs: signsFor([{ name: 'box' }]), labs: ['box'] }],
+  raft: [HANDOUT, { signs: SIGNS, labs: ['raft'] }],
+  handout: [HANDOUT, { signs: SIGNS, layout: layoutOf(staffFiles, ['src/raft/*.go', '!src/raft/config.go']) }],
+};
+
+test.each<[keyof typeof GRADINGS, string, boolean, string?]>([
+  ['box', 'box/lab.ts', true],
+  ['box', 'box/stubs/box.ts', true],
+  ['box', 'labs.test.ts', true],
+  ['box', 'vitest.config.js', true],
+  ['box', 'mine.scenario.ts', true],
+  ['box', 'types/labs/lab.d.ts', true],
+  ['box', 'raft.ts', true],
+  ['box', 'grading.config.json', true, '{ "labs": ["box"], "seeds": 3 }'],
+  ['box', 'package.json', true, '{ "scripts": {}, "devDependencies": { "labs-6824": "2" } }'],
+  ['box', 'box.ts', false],
+  ['box', 'steps.ts', false],
+  ['box', 'steps.js', false],
+  ['box', 'grading.config.json', false, '{ "entries": { "box": "raft.ts" } }'],
+  ['box', 'package.json', false, '{ "browser": { "./steps.ts": "./raft.ts" } }'],
+  ['raft', 'src/kvraft/server.go', true],
+  ['raft', 'src/labrpc/labrpc.go', true],
+  ['raft', 'src/main/plot.go', true],
+  ['raft', 'src/raft/log.go', false],
+  ['raft', 'src/util/util.go', false],
+  ['handout', 'src/raft/config.go', true, 'package raft // 2'],
+  ['handout', 'src/go.mod', true],
+  ['handout', 'src/raft/log.go', false, 'package raft'],
+])('in grading %s, a later change of %s keeps the earlier time: %s', async (name, path, isSame, text = '// 2') => {
+  const [files, grading] = GRADINGS[name];
+  const clone = join(folderWith({}), 'clone');
+  const first = commit(clone, files, FIRST);
+  const second = commit(clone, { [path]: text }, SECOND);
+  expect((await readUpload({ path: clone, ...grading }, join(clone, '../scratch'))).commit).toEqual({
+    hash: second,
+    timeMs: Date.parse(SECOND),
+    ...(isSame && { sameCode: [{ hash: first, timeMs: Date.parse(FIRST) }] }),
+  });
+});
+
+test.each([
+  ['a comment before its name', { 'raft.ts': "import /* a */ './\\u{73}teps.ts';" }],
+  ['an alias', { 'raft.ts': "import '#a';", 'package.json': '{ "imports": { "#a": "./steps.ts" } }' }],
+  ['an alias of a piece', { 'raft.ts': "import '#eps';", 'package.json': '{ "imports": { "#*": "./st*.ts" } }' }],
+])('a script that is imported with %s is code', async (_, code) => {
+  const clone = join(folderWith({}), 'clone');
+  commit(clone, { ...code, 'steps.ts': '1' }, FIRST);
+  commit(clone, { 'steps.ts': '2' }, SECOND);
+  expect(await commitOf(clone)).toEqual({ hash: expect.stringMatching(/./), timeMs: Date.parse(SECOND) });
+});
+
+test('folders without code are not read, so their number does not matter', async () => {
+  const clone = join(folderWith({}), 'clone');
+  const first = commit(clone, { 'raft.ts': CODE }, FIRST);
+  commit(clone, { 'logs/1/out.log': '1' }, SECOND);
+  const tree = git(clone, ['rev-parse', 'HEAD:logs']);
+  rmSync(join(clone, '.git/objects', tree.slice(0, 2), tree.slice(2)));
+  expect((await commitOf(clone))?.sameCode).toEqual([{ hash: first, timeMs: Date.parse(FIRST) }]);
 });
 
 test.each([

@@ -132,7 +132,10 @@ function codeIn({ uploads }: FoundSubmission): string {
 }
 
 function commitIn({ uploads: [upload], clone }: FoundSubmission): Pick<ClassEntry, 'commit'> {
-  const commit = upload && statSync(upload.path).isDirectory() && findCommit({ folder: upload.path, clone }, new Map());
+  const commit =
+    upload &&
+    statSync(upload.path).isDirectory() &&
+    findCommit({ folder: upload.path, clone }, { all: new Map(), graded: new Map() });
   return commit ? { commit } : {};
 }
 

@@ -1,0 +1,33 @@
+import { posix } from 'node:path';
+import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
+
+/** The functions that the handout leaves empty, each with its file. */
+export function firstFunctionsOf(lab: LabEntry | undefined): { file: string; name: string }[] {
+  return (lab?.go?.firstFunctions ?? ['client.go:Get', 'server.go:Get']).map(functionAt);
+}
+
+/** @param place `file:name`. */
+export function functionAt(place: string): { file: string; name: string } {
+  const [file = '', name = ''] = place.split(':');
+  return { file, name };
+}
+
+/** A function of a source file. It is empty if it neither calls, branches nor loops. */
+export function functionIn(source: string, name: string): { line: number; isEmpty: boolean } | undefined {
+  const code = source.replaceAll(/\/\/.*/g, '');
+  const match = new RegExp(String.raw`^func (?:\([^)]*\) )?${name}\([^{]*\{([^]*?)^\}`, 'm').exec(code);
+  if (match === null) return undefined;
+  return { line: code.slice(0, match.index).split('\n').length, isEmpty: !/[({]/.test(match[1] ?? '') };
+}
+
+/** True for a file of a lab's package in which one of the first functions has been written, wherever the file lies. */
+export function isBegunGoFile(path: string, source: string, lab: LabEntry): boolean {
+  if (lab.go === undefined || !/(?<!_test)\.go$/.test(path)) return false;
+  const own = /^\ufeff?package (\w+)/m.exec(source)?.[1]?.replace('shardmaster', 'shardctrler');
+  const folders = [lab.go.until2024, lab.go.since2025].flatMap((each) => each?.folder ?? []);
+  return firstFunctionsOf(lab).some(
+    ({ file, name }) =>
+      folders.some((folder) => posix.basename(posix.dirname(`${folder}/${file}`), '1') === own) &&
+      functionIn(source, name)?.isEmpty === false,
+  );
+}
