@@ -9,7 +9,7 @@ import { type FileWrite, GrowingFile } from './growing-file.ts';
 
 /** Beyond these limits a write fails, as on a disk that is full. */
 const MAX_FILES = 10_000;
-const MAX_CHARS_WRITTEN = 256 * 1024 * 1024;
+const MAX_CHARS = 256 * 1024 * 1024;
 
 /**
  * A directory that all nodes share (in the course: the working directory of MapReduce's processes; in the paper: GFS).
@@ -28,7 +28,10 @@ export class SharedFiles implements SharedFolder {
   /** Writes in progress, by writer. */
   readonly #writesOf = remembered((_writer: SimNode) => new Map<FileWrite, GrowingFile>());
   readonly #lastWriters = new WeakMap<GrowingFile, SimNode>();
-  #charsWritten = 0;
+  /** The length of the text that was last written to each file. */
+  readonly #sizes = new Map<string, number>();
+  /** The sum of these sizes, and of the writes in progress. */
+  #usedChars = 0;
 
   constructor(world: World) {
     this.#world = world;
@@ -64,7 +67,7 @@ export class SharedFiles implements SharedFolder {
 
   onStop(node: SimNode): void {
     const writes = this.#writesOf(node);
-    for (const [write, file] of writes) file.endWrite(write, this.#world.nowMs);
+    for (const [write, file] of writes) this.#endWrite(file, write, this.#world.nowMs);
     writes.clear();
   }
 
@@ -78,6 +81,7 @@ export class SharedFiles implements SharedFolder {
         return this.#rename(first, second);
       case 'remove':
         this.#files.delete(first);
+        this.#resize(first, 0);
         return { value: null };
       case 'link':
         throw new ProtocolViolation(`there is no file operation '${operation}'`);
@@ -99,12 +103,13 @@ export class SharedFiles implements SharedFolder {
 
   #write(node: SimNode, requestId: number, name: string, text: string): DeviceAnswer | 'later' {
     const known = this.#files.get(name);
-    this.#charsWritten += text.length;
-    if (this.#charsWritten > MAX_CHARS_WRITTEN || (known === undefined && this.#files.size >= MAX_FILES)) {
+    if (this.#usedChars + text.length > MAX_CHARS || (known === undefined && this.#files.size >= MAX_FILES)) {
       return { error: `no space is left to write '${name}'` };
     }
     const file = known ?? new GrowingFile('');
     this.#files.set(name, file);
+    this.#resize(name, text.length);
+    this.#usedChars += text.length;
     this.#lastWriters.set(file, node);
     const { nowMs } = this.#world;
     const durationMs = this.#delays.drawMs(node, text.length);
@@ -113,7 +118,7 @@ export class SharedFiles implements SharedFolder {
     writes.set(write, file);
     this.#world.scheduler.scheduleTask(durationMs, () => {
       if (!writes.delete(write)) return;
-      file.endWrite(write, write.endMs);
+      this.#endWrite(file, write, write.endMs);
       this.#world.answer(node, requestId, { value: null }, 0);
     });
     return 'later';
@@ -124,6 +129,20 @@ export class SharedFiles implements SharedFolder {
     if (file === undefined) return { error: `there is no file '${from}' to rename to '${to}'` };
     this.#files.delete(from);
     this.#files.set(to, file);
+    const size = this.#sizes.get(from) ?? 0;
+    this.#resize(from, 0);
+    this.#resize(to, size);
     return { value: null };
+  }
+
+  #endWrite(file: GrowingFile, write: FileWrite, nowMs: number): void {
+    file.endWrite(write, nowMs);
+    this.#usedChars -= write.text.length;
+  }
+
+  #resize(name: string, size: number): void {
+    this.#usedChars += size - (this.#sizes.get(name) ?? 0);
+    if (size === 0) this.#sizes.delete(name);
+    else this.#sizes.set(name, size);
   }
 }

@@ -34,8 +34,8 @@ export interface MapReduceScenario<Context = { cluster: MapReduceCluster }> {
 /** One job, whose output must be that of a sequential run. */
 export const MAPREDUCE: Lab<MapReduceScenario> = {
   entry: MAPREDUCE_ENTRY,
-  // A reducer that reads its input again for each key needs 40 MB.
-  limits: { virtualMs: TEST_MS, bytes: 1e9 },
+  // A reducer that reads its input again for each key needs 40 MB, and so does each second in which workers repeat tasks without a pause.
+  limits: { virtualMs: TEST_MS, bytes: 2e9 },
   prepare(world, scenario) {
     const { cluster, conclude, observed } = prepareJob(world, scenario);
     return {

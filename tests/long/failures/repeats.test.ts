@@ -64,7 +64,7 @@ async function wordCount(patches: { file: string; find: string; replace: string 
 }
 
 test.each([
-  ['forever', 'true', ['livelock', 'the run exceeded its budget of 1,000 MB of messages, saved state and files']],
+  ['forever', 'true', ['livelock', 'the run exceeded its budget of 2,000 MB of messages, saved state and files']],
   ['for half a minute', 'Date.now() - startMs < 30_000', ['passed', undefined]],
 ])('a job that repeats its tasks %s gets its verdict', async (_, condition, expected) => {
   const file = 'mapreduce/task-table.ts';

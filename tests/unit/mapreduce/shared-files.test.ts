@@ -161,3 +161,23 @@ test.each([
   await expect(run).rejects.toThrow(NodeError);
   await expect(run).rejects.toThrow(message);
 });
+
+test('a full disk has room again when files are removed or replaced', async () => {
+  await withFiles(async ({ world, files, process }) => {
+    const a = process('a');
+    const text = 'x'.repeat(30e6);
+    const answers: unknown[] = [];
+    world.answer = (_node, _id, answer) => void answers.push(answer);
+    const perform = async (operation: string, ...args: string[]) => {
+      files.onRequest(a, 1, operation, JSON.stringify(args));
+      for (const before = answers.length; operation === 'write' && answers.length === before; ) await world.sleep(100);
+    };
+    for (const name of 'abcdefgh') await perform('write', name, text);
+    files.onRequest(a, 1, 'write', JSON.stringify(['i', text]));
+    expect(answers.at(-1)).toEqual({ error: `no space is left to write 'i'` });
+    await perform('remove', 'a');
+    await perform('rename', 'b', 'c');
+    for (const name of 'iij') await perform('write', name, text);
+    expect(files.names()).toEqual([...'cdefghij']);
+  });
+});
