@@ -84,10 +84,18 @@ export class AppliedLog implements Observer {
   }
 
   /** The end of a wait for a server to get as far as an index. */
-  behind(server: SimNode, index: number, withinMs?: number): Observation {
+  behind(server: SimNode, index: number, withinMs?: number, requests?: number): Observation {
     const reached = this.isInDoubt(server) ? undefined : this.progressOf(server)?.index;
     const ahead = this.#chosen[index]?.node.spec.name;
-    return { kind: 'server-behind', node: server.spec.name, index, ahead, reached, withinMs };
+    return {
+      kind: 'server-behind',
+      node: server.spec.name,
+      index,
+      ahead,
+      reached,
+      withinMs,
+      ...(requests !== undefined && { requests }),
+    };
   }
 
   /** The first time that any server applied an index, as evidence that it should not have. */

@@ -1,3 +1,4 @@
+import { showNumber } from '../../../base/show-number.ts';
 // What Raft's servers apply, and at which indices.
 
 import type { RecordedRun } from '../observed-run/recorded-run.ts';
@@ -206,11 +207,13 @@ export const LOGS = {
     ahead: NodeName | undefined;
     reached: number | undefined;
     withinMs: number | undefined;
+    /** Present if the wait has ended because the server has received so many requests. */
+    requests?: number;
   }>({
-    words: ({ node, index, ahead, reached, withinMs }) => ({
+    words: ({ node, index, ahead, reached, withinMs, requests }) => ({
       message: `${node} does not catch up with the committed log entries`,
       expected: `${node} applies up to index ${index}${ahead ? `, as ${ahead} has` : ''}${withinMs === undefined ? '' : `, within ${seconds(withinMs)}`}`,
-      actual: `${node} has ${reached === undefined ? `not applied index ${index}` : `applied up to index ${reached}`}`,
+      actual: `${node} has ${reached === undefined ? `not applied index ${index}` : `applied up to index ${reached}`}${requests === undefined ? '' : `, after receiving ${showNumber(requests)} requests`}`,
     }),
     holdsIn: ({ node, index, ahead, reached }, run) => {
       const delivered = deliveredIn(sinceBoot(run, node));
