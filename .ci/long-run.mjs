@@ -45,7 +45,7 @@ export async function runLong(options, tally) {
   const { version } = JSON.parse(git('show', `${commit}:package.json`));
   const tested = { commit, release: options.mode === 'release' ? version : '' };
   const jobsLeft = () => {
-    const passed = passedJobs(readRows(), { ...tested, isNamed: options.paths.length > 0 });
+    const passed = passedJobs(readRows(), tested);
     return jobs.filter(({ name }) => !passed.has(name));
   };
   const waiting = jobsLeft();

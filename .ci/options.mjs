@@ -2,8 +2,7 @@ import { parseArgs } from 'node:util';
 
 export const USAGE = `usage: .ci/run                                  the gate
        .ci/run --all [--minutes N] [PATH…]      the long run, or only its files below these paths
-       .ci/run --release [--minutes N] [PATH…]  the same, with what only a release needs
---record and --whole-sweeps are accepted, and have no effect.`;
+       .ci/run --release [--minutes N] [PATH…]  the same, with what only a release needs`;
 
 export class UsageError extends Error {}
 
@@ -26,7 +25,7 @@ export function readOptions(args) {
 /** @param {string[]} args */
 function parse(args) {
   try {
-    const options = { all: FLAG, release: FLAG, record: FLAG, 'whole-sweeps': FLAG, minutes: { type: 'string' } };
+    const options = { all: FLAG, release: FLAG, minutes: { type: 'string' } };
     return parseArgs({ args, options, allowPositionals: true });
   } catch (error) {
     throw new UsageError(error.message);

@@ -22,17 +22,15 @@ export function readRows() {
 }
 
 /**
- * A pass counts for its commit, unless the job has failed since. A candidate's pass also outlasts the later fixes of that
- * release, except where the command names the job.
+ * A pass counts only for its commit, and only until the job fails.
  *
- * @type {(rows: Row[], run: Tested & { isNamed: boolean }) => Set<string>}
+ * @type {(rows: Row[], run: Tested) => Set<string>}
  */
-export function passedJobs(rows, { commit, release, isNamed }) {
-  const outlastsFixes = release !== '' && !isNamed;
+export function passedJobs(rows, { commit, release }) {
   const passed = new Set();
   for (const row of rows) {
     if (row.result !== 'passed') passed.delete(row.job);
-    else if (row.release === release && (outlastsFixes || row.commit === commit)) passed.add(row.job);
+    else if (row.release === release && row.commit === commit) passed.add(row.job);
   }
   return passed;
 }

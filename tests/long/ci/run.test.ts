@@ -66,7 +66,7 @@ test('the gate runs only the files on its list, and stops after a failed quick t
   const { run, toggle } = project();
   expect(run()).toMatchObject({ status: 0, files: ['a'], lastLine: 'Tests: 2 passed, 0 failed, 0 skipped' });
   toggle('quick-fails');
-  expect(run('--record')).toMatchObject({ status: 1, files: [], lastLine: 'Tests: 0 passed, 1 failed, 0 skipped' });
+  expect(run()).toMatchObject({ status: 1, files: [], lastLine: 'Tests: 0 passed, 1 failed, 0 skipped' });
 });
 
 test.for(['needs-go', 'needs-root'])('the gate fails if a quick test %s, but not if a long one does', (signal) => {
@@ -103,15 +103,14 @@ test('a long run that is killed goes on without repeating a file that passed', a
   expect(run('--all', 'tests/long')).toMatchObject({ status: 0, files: [] });
 });
 
-test('a release goes on in another clone after a fix, and repeats only the files that failed or are named', () => {
-  const first = project();
-  first.toggle('b-skips');
-  expect(first.run('--release', '--whole-sweeps')).toMatchObject({ status: 1, files: ['a', 'b', 'c'] });
-  const { cwd, run, commitEdit } = project();
-  cpSync(join(first.cwd, PROGRESS), join(cwd, PROGRESS));
-  commitEdit('source.ts');
+test('a release repeats only the files that failed, and all of them after a fix', () => {
+  const { run, toggle, commitEdit } = project();
+  toggle('b-skips');
+  expect(run('--release')).toMatchObject({ status: 1, files: ['a', 'b', 'c'] });
+  toggle('b-skips');
   expect(run('--release')).toMatchObject({ status: 0, files: ['b'], lastLine: 'Tests: 1 passed, 0 failed, 0 skipped' });
-  expect(run('--release', 'tests/long/release')).toMatchObject({ status: 0, files: ['c'] });
+  commitEdit('source.ts');
+  expect(run('--release')).toMatchObject({ status: 0, files: ['a', 'b', 'c'] });
 });
 
 test.each([
