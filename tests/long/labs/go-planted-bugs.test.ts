@@ -6,6 +6,7 @@ import { GO_BUGS } from '../../../reference/planted-bugs/go/index.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { type SourcePatch, writePatched } from '../../../src/submission/source-patch.ts';
 import { labs } from '../../cli/in-process.ts';
+import { changedReference, resultIn } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { testOnlyPorts } from '../../go/only-ports.ts';
 
@@ -33,6 +34,16 @@ describe.skipIf(!hasGo())('a bug planted in the Go reference is found, and calle
       expect(expected).toContain(parts[0]?.tests[0]?.failure?.property);
     },
   );
+
+  test('the course’s test of 2026 asks the clerk for the clerk of a group, and so does our version', async () => {
+    const cwd = changedReference(
+      { 'shardkv1/client.go': ['return group, ok', 'return group, ok && false'] },
+      'since 2025',
+    );
+    const resultOf = (year: string) => resultIn(cwd, ['5A/static-one-shard-group', '--course', year]);
+    expect((await resultOf('2026')).failure?.message).toContain('GetClerk(1) returns false');
+    expect((await resultOf('2025')).status).toBe('passed');
+  });
 
   test('labs explain reads the logs that Go programs save, and marks the mistake', async () => {
     const countsOldTerms = {
