@@ -21,7 +21,10 @@ interface Address {
   password: string;
 }
 
-/** Hides Lua's `redis` behind one that gives an expiry to each new key. A command that moves an item has two keys. */
+/**
+ * Hides Lua's `redis` behind one that gives an expiry to each new key. A command that moves an item has two keys. It also drops
+ * BullMQ's stream of events, which nobody reads, and which would keep a copy of every result.
+ */
 const PRELUDE = `
 local redis = (function(real)
   local function expire(key)
@@ -31,6 +34,7 @@ local redis = (function(real)
   end
   local function expiring(call)
     return function(command, ...)
+      if command == 'XADD' then return '0-0' end
       local reply = call(command, ...)
       local key, target = ...
       expire(key)

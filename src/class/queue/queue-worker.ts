@@ -1,10 +1,14 @@
 import { randomUUID } from 'node:crypto';
+import { rmSync, writeFileSync } from 'node:fs';
+import { hostname } from 'node:os';
 import { join } from 'node:path';
 import type { Worker } from 'bullmq';
+import { machineTrouble } from '../../base/machine-trouble.ts';
 import { IdleWorkers } from '../../execution/idle-workers.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
 import { releaseCache } from '../../submission/cache.ts';
 import { PrivateFolder } from '../../submission/private-folder.ts';
+import { isDecided, VERDICTS } from '../../verdict/points.ts';
 import { BuildBudget } from '../executors/build-budget.ts';
 import { asResult, type UnitResult } from '../executors/executor.ts';
 import { LabCode } from '../executors/lab-code.ts';
@@ -15,7 +19,9 @@ import { CodeStore } from './code-store.ts';
 import type { Connection } from './connect.ts';
 import {
   announceWorker,
+  brokenKeyOf,
   CHECK_MS,
+  givenUpRun,
   LOCK_MS,
   LOST_WORKERS_MAX,
   queueName,
@@ -24,6 +30,7 @@ import {
   type Tools,
   type UnitJob,
   type UnitJobAnswer,
+  type WorkerIdentity,
 } from './unit-job.ts';
 
 export interface QueueWorkerOptions {
@@ -35,6 +42,8 @@ export interface QueueWorkerOptions {
   codeFolder: string;
   isolationOf: (spec: UnitJob['spec']) => ProcessIsolation | undefined;
   onDone: (unit: Unit, done: UnitResult) => void;
+  /** Hears why this worker takes no more jobs. It then has to be closed. */
+  onBroken: (reason: string) => void;
 }
 
 /** The staff's solution on this worker's disk. */
@@ -46,12 +55,17 @@ interface Solution {
 
 /** Number of builds that a worker remembers: all labs of the submissions that a grader has under way. */
 const BUILDS_KEPT = 100;
+/** The rulings on a run that another machine may be able to make. */
+const OF_MACHINE = ['machine-error', 'broken-set-up'];
+/** The size of the file with which a worker tries its disk: that of a small build. */
+const PROBE_BYTES = 1_000_000;
 
 /**
  * Takes units from the queue and runs them in separate processes, because a submission must never reach the process
  * that renews the job's lock.
  */
 export class QueueWorker {
+  readonly identity: WorkerIdentity = { id: randomUUID(), name: `${hostname()} (process ${process.pid})` };
   readonly #options: QueueWorkerOptions;
   readonly #code: CodeStore;
   readonly #trialCode: CodeStore;
@@ -61,6 +75,7 @@ export class QueueWorker {
   readonly #workers: Worker<UnitJob, UnitJobAnswer>[];
   readonly #announcing: NodeJS.Timeout;
   #isClosed = false;
+  #isBroken = false;
   #running = 0;
   /** Jobs that have been taken from one queue while those of the others use all places. */
   readonly #waiting: (() => void)[] = [];
@@ -92,11 +107,11 @@ export class QueueWorker {
     this.#workers = [...new Set(queues)].map((queue) =>
       new bullmq.Worker<UnitJob, UnitJobAnswer>(queue, ({ data }) => this.#inTurn(data), settings).on('error', tell),
     );
-    const id = randomUUID();
     const announce = () => {
       if (redis.status === 'ready') {
         const renewals = this.#workers.map((worker) => renewQueue(redis, worker));
-        Promise.all([announceWorker(redis, id, tools), ...renewals]).catch(tell);
+        const heard = redis.get(brokenKeyOf(this.identity)).then((reason) => reason !== null && this.#stop(reason));
+        Promise.all([announceWorker(redis, { ...this.identity, ...tools }), heard, ...renewals]).catch(tell);
       }
       this.#removeSolutions().catch(tell);
     };
@@ -121,8 +136,9 @@ export class QueueWorker {
     if (this.#running < this.#options.jobs) this.#running++;
     else await new Promise<void>((resolve) => this.#waiting.push(resolve));
     try {
-      if (job.isTrial) return await this.#try(job);
-      return await this.#process(job, await this.#code.fetch(job.unit.submissionDigest, this.#options.codeFolder));
+      const worker = this.identity;
+      if (this.#isBroken || job.failedOn?.includes(worker.id)) return { worker, results: [], isHandedBack: true };
+      return await this.#answer(job);
     } finally {
       const next = this.#waiting.shift();
       if (next === undefined) this.#running--;
@@ -130,7 +146,35 @@ export class QueueWorker {
     }
   }
 
-  async #try(job: UnitJob): Promise<UnitJobAnswer> {
+  async #answer(job: UnitJob): Promise<UnitJobAnswer> {
+    const { codeFolder } = this.#options;
+    const worker = this.identity;
+    let results: UnitResult[];
+    let fault: string | undefined;
+    try {
+      results = job.isTrial
+        ? await this.#try(job)
+        : await this.#process(job, await this.#code.fetch(job.unit.submissionDigest, codeFolder));
+      fault = results.find(mayLackVerdictHere)?.run.failure?.message;
+    } catch (error) {
+      const run = givenUpRun(reasonOf(error), worker);
+      fault = reasonOf(error);
+      results = [job.unit, ...(job.companions ?? [])].map((unit) => asResult(unit, run));
+      for (const done of results) this.#options.onDone(job.unit, done);
+    }
+    if (fault === undefined) return { worker, results };
+    const trouble = diskTrouble(codeFolder);
+    if (trouble === undefined) return { worker, results, fault };
+    this.#stop(trouble);
+    return { worker, results: [], fault: trouble, hasStopped: true };
+  }
+
+  #stop(reason: string): void {
+    if (!this.#isBroken) this.#options.onBroken(reason);
+    this.#isBroken = true;
+  }
+
+  async #try(job: UnitJob): Promise<UnitResult[]> {
     const digest = job.unit.submissionDigest;
     const solution = this.#solutions.get(digest) ?? { folder: new PrivateFolder('labs-solution-'), jobs: 0 };
     this.#solutions.set(digest, solution);
@@ -159,7 +203,7 @@ export class QueueWorker {
   }
 
   /** @param folder that of the job's code; undefined if Redis has lost it. */
-  async #process(data: UnitJob, folder: string | undefined): Promise<UnitJobAnswer> {
+  async #process(data: UnitJob, folder: string | undefined): Promise<UnitResult[]> {
     const { unit, spec } = data;
     const { codeFolder } = this.#options;
     if (folder === undefined) return [];
@@ -207,4 +251,24 @@ export class QueueWorker {
       other.close();
     }
   }
+}
+
+function mayLackVerdictHere({ run }: UnitResult): boolean {
+  return !isDecided(VERDICTS[run.status]) && OF_MACHINE.some((ruling) => run.rulings?.includes(ruling));
+}
+
+/** The reason for which no file can be written into a folder; undefined if one can. */
+function diskTrouble(folder: string): string | undefined {
+  const probe = join(folder, 'probe');
+  try {
+    writeFileSync(probe, Buffer.alloc(PROBE_BYTES));
+    rmSync(probe);
+    return undefined;
+  } catch (error) {
+    return reasonOf(error);
+  }
+}
+
+function reasonOf(error: unknown): string {
+  return machineTrouble(error)?.message ?? (error instanceof Error ? error.message : String(error));
 }

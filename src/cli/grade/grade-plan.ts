@@ -61,8 +61,8 @@ export async function executorFor(
   if (workers.redis === undefined)
     return new LocalExecutor({ spec, folderOf, jobs: workers.jobs, isolation: isolationFor(spec, workers) });
   const connection = await Connection.open(workers.redis);
-  const onWaiting = (reason: string) => console.error(reason);
-  return new QueueExecutor({ connection, spec, folderOf, runPath, isTrial, goVersion, onWaiting });
+  const onTrouble = (sentence: string) => console.error(sentence);
+  return new QueueExecutor({ connection, spec, folderOf, runPath, isTrial, goVersion, onTrouble });
 }
 
 /** What `labs grade` or `labs regrade` is going to do. The stages after the plan see no options. */

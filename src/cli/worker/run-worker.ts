@@ -1,12 +1,13 @@
-import { EXIT } from '../../base/errors.ts';
+import { EXIT, LabsError } from '../../base/errors.ts';
 import { labsVersion } from '../../base/labs-version.ts';
 import { noteNoEffect, printNotes } from '../../base/print-notes.ts';
+import { shownLine } from '../../base/shown-text.ts';
 import { temporaryFolder } from '../../base/temporary-folder.ts';
 import type { UnitResult } from '../../class/executors/executor.ts';
 import { installedGo } from '../../class/executors/go-release.ts';
 import { Connection } from '../../class/queue/connect.ts';
 import { QueueWorker } from '../../class/queue/queue-worker.ts';
-import type { UnitJob } from '../../class/queue/unit-job.ts';
+import { REASON_CHARS_MAX, type UnitJob } from '../../class/queue/unit-job.ts';
 import type { Unit } from '../../class/record/units.ts';
 import { requireIsolation } from '../../execution/isolation.ts';
 import { machineFor } from '../../plan/machine-for.ts';
@@ -38,19 +39,38 @@ export async function runWorker(options: WorkerCommandOptions): Promise<number> 
   const connection = await Connection.open(redis);
   warnOfOldNode();
   const codeFolder = temporaryFolder('labs-worker-');
-  const worker = new QueueWorker({ connection, tools, jobs: atATime, codeFolder, isolationOf, onDone: tell });
+  let end: (reason?: string) => void = () => {};
+  const ending = new Promise<string | undefined>((resolve) => {
+    end = resolve;
+  });
+  const worker = new QueueWorker({
+    connection,
+    tools,
+    jobs: atATime,
+    codeFolder,
+    isolationOf,
+    onDone: tell,
+    onBroken: end,
+  });
   try {
+    for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(signal, () => end());
     const go = tools.go === undefined ? 'without Go' : `with Go ${tools.go}`;
     console.log(`labs ${tools.labs} ${go} works for ${connection.shown}, ${atATime} at a time; Ctrl-C stops it`);
-    await new Promise<void>((resolve) => {
-      for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(signal, resolve);
-    });
+    const reason = await ending;
     console.log('finishing the running tests');
     await worker.close();
+    if (reason === undefined) return EXIT.passed;
+    throw new LabsError(
+      'broken-worker',
+      `the worker ${worker.identity.name} takes no more jobs: ${shownLine(reason, REASON_CHARS_MAX)}`,
+      {
+        hint: 'its jobs have gone back to the queue; mend this machine, and start the worker again',
+        exitCode: EXIT.harness,
+      },
+    );
   } finally {
     connection.redis.disconnect();
   }
-  return EXIT.passed;
 }
 
 /** Looks for the machine's sandbox once, and refuses to start when the sandbox is incomplete. */

@@ -8,6 +8,7 @@ import { filesBelow } from '../../../src/base/files-below.ts';
 import { labsVersion } from '../../../src/base/labs-version.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { Connection } from '../../../src/class/queue/connect.ts';
+import { QueueWorker } from '../../../src/class/queue/queue-worker.ts';
 import { findToolchain } from '../../../src/submission/go/toolchain.ts';
 import { orNothing } from '../../../src/submission/or-nothing.ts';
 import { brokenMembers, buggyMembers, type ClassMember, correctMembers, writeClass } from '../../class.ts';
@@ -188,6 +189,55 @@ describe.skipIf(!hasRedis())('a queue on a real Redis', () => {
     expect(ask('del', ...ask('keys', 'labs:code:*').split('\n'))).toBe('4');
     await startWorker();
     await expectGradesOfOneMachine(grader, 'evicted/run');
+  });
+
+  test('a worker that cannot write stops and is named, another does its jobs, and no result stays', async () => {
+    await startRedis();
+    const broken = await startWorker();
+    execFileSync('prlimit', ['--pid', String(broken.child.pid), '--fsize=0']);
+    const grader = await startGrader('full/run');
+    expect(await broken.exitCode).toBe(3);
+    expect(broken.output()).toMatch(/takes no more jobs: cannot write/);
+    await startWorker();
+    await expectGradesOfOneMachine(grader, 'full/run');
+    expect(grader.output().match(/\(process \d+\) is broken/g)).toEqual([`(process ${broken.child.pid}) is broken`]);
+    expect(
+      ask('keys', 'bull:*')
+        .split('\n')
+        .filter((key) => !/:(id|meta|marker|stalled-check)$/.test(key)),
+    ).toEqual([]);
+  });
+
+  test('a worker that fails at jobs which another can do is told to stop', async ({ onTestFinished }) => {
+    await startRedis();
+    const connection = await Connection.open(url);
+    onTestFinished(() => connection.redis.disconnect());
+    const reason = new Promise<string>((onBroken) => {
+      const isolationOf = () => {
+        throw new Error('the sandbox is gone');
+      };
+      const tools = { labs: labsVersion(), go: undefined };
+      const options = { connection, tools, jobs: 1, codeFolder: folderWith({}), isolationOf, onDone() {} };
+      const worker = new QueueWorker({
+        ...options,
+        onBroken: (text) => void worker.close().then(() => onBroken(text)),
+      });
+    });
+    await startWorker();
+    const grader = await startGrader('sandbox/run');
+    await expectGradesOfOneMachine(grader, 'sandbox/run');
+    expect(await reason).toBe('it fails at jobs that others can do: the sandbox is gone');
+    expect(grader.output()).toContain(`(process ${process.pid}) is broken`);
+  });
+
+  test('a queue that has lost its list of jobs ends the grader, and the next start adds them again', async () => {
+    await startRedis();
+    const grader = await startGrader('unlisted/run');
+    await expect.poll(() => ask('del', `bull:labs-${labsVersion()}:wait`)).toBe('1');
+    expect(await grader.exitCode).toBe(2);
+    expect(grader.output()).toContain('has lost jobs from its queue');
+    await startWorker();
+    await expectGradesOfOneMachine(await startGrader('unlisted/run'), 'unlisted/run');
   });
 
   test('every key expires from its first write', async ({ onTestFinished }) => {
