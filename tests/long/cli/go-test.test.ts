@@ -363,6 +363,16 @@ func TestB(t *testing.T) {}`;
     expect(stderr).toContain('the package b.example/check is not on this machine');
   });
 
+  test('a module that go.mod requires and nothing imports need not be there', async () => {
+    const cwd = folderWith({
+      'go.mod': 'module a.example/lab\ngo 1.15\nrequire b.example/unused v1.0.0\n',
+      'lab_test.go': 'package lab\nimport "testing"\nfunc TestNothing(t *testing.T) {}\n',
+    });
+    const { stdout, stderr, exitCode } = await labs(['go', 'test'], { cwd });
+    expect(exitCode, stderr).toBe(0);
+    expect(stdout).toContain('PASS');
+  });
+
   test('a hundred goroutines that redial without a pause make about as many attempts as one', async () => {
     const { stdout } = await goTest('counter', '-run Redials -v');
     const [one = 0, hundred] = [...stdout.matchAll(/(\d+) attempts/g)].map(([, count]) => Number(count));
