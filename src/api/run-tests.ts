@@ -15,8 +15,8 @@ export interface RunTestsOptions extends CommandOptions {
 /** The main fields of the JSON report. `report.schema.json` describes all of them. */
 export interface Report {
   version: 1;
-  summary: { passed: number; failed: number; skipped: number; points: number; earned: number };
-  parts: { id: string; title: string; points: number; earned: number; tests: ReportedRun[] }[];
+  summary: { passed: number; failed: number; skipped: number; points: number; earned: number; bonus?: number };
+  parts: { id: string; title: string; points: number; earned: number; bonus?: number; tests: ReportedRun[] }[];
 }
 
 /** One test with one seed. */

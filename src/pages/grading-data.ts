@@ -29,6 +29,8 @@ export interface StudentView {
   status: 'graded' | 'incomplete' | 'missing' | 'waiting';
   score: number | null;
   points: number;
+  /** The part of the score that is a bonus; absent if there is none. */
+  bonus?: number;
   /** Lateness, and the reason why the code was not read or built. */
   notes: readonly string[];
   /** For each test that has failed, its first run that did. An unconfirmed one waits for its repeat. */

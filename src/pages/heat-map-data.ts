@@ -26,6 +26,8 @@ export interface HeatMapRow {
   href: string;
   status: 'graded' | 'incomplete' | 'missing';
   score: number | null;
+  /** Present if the score includes a bonus: the two apart, as `27 + 6 bonus`. */
+  scoreText?: string;
   /** One {@link CellCode} per test. */
   cells: string;
   /** Column → reason, for tests that did not pass. */

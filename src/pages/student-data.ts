@@ -16,7 +16,8 @@ export interface StudentState {
   [test: `test ${string}`]: TestView;
 }
 
-export type Score = Record<'earned' | 'points', string>;
+/** The required points, and the bonus if one has been earned. */
+export type Score = Record<'earned' | 'points', string> & { bonus?: string };
 
 export interface FolderView {
   name: string;

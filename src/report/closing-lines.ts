@@ -5,6 +5,7 @@ import { layOut, rowsOf, wrapText } from '../base/wrap-text.ts';
 import { type Cause, labelOf } from './causes.ts';
 import type { PartReport, ReportDocument, TestReport } from './document.ts';
 import { failsWithHolds, type JudgedTest, judge } from './judgement.ts';
+import { markOf, markText } from './mark.ts';
 import type { Terminal } from './test-line.ts';
 import { testName } from './test-name.ts';
 import { VERDICT_MARKS, type VerdictLine } from './verdict-lines.ts';
@@ -21,14 +22,17 @@ export function lacksScore(parts: readonly PartReport[]): boolean {
   return scored.every(({ skipReason }) => skipReason === 'no-port');
 }
 
-/** The last line of a report for people. Scripts read it from a pipe, so its form never changes. */
+/** The last line of a report for people. Scripts read it from a pipe, so its form never changes there, and a bonus has a line above it. */
 export function tallyLine(document: ReportDocument, paint: ChalkInstance, terminal?: Terminal): string {
   const { passed, failed, skipped } = judge(document).tally;
   const { earned, points } = document.summary;
   const sums = `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`;
   const counts = (failed > 0 ? paint.red : skipped > 0 ? paint.yellow : paint.green)(sums);
   if (terminal !== undefined && lacksScore(document.parts)) return counts;
-  return `${counts}   ${showNumber(earned)} of ${showNumber(points)} points`;
+  const mark = markOf(document.parts);
+  if (terminal !== undefined) return `${counts}   ${markText(mark, showNumber)}`;
+  const line = `${counts}   ${markText({ earned, points }, showNumber)}`;
+  return mark.bonus === undefined ? line : `${markText(mark, showNumber)}. Together:\n${line}`;
 }
 
 export function nextLines(steps: readonly NextStep[], paint: ChalkInstance, terminal: Terminal | undefined): string[] {

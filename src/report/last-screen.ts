@@ -2,13 +2,13 @@ import type { ChalkInstance } from 'chalk';
 import { fitScreen, type Paragraph } from '../base/fit-screen.ts';
 import { showNumber } from '../base/show-number.ts';
 import { rowsOf, wrapText } from '../base/wrap-text.ts';
-import { sumPoints } from '../verdict/points.ts';
 import { causeParagraphs } from './cause-text.ts';
 import type { Cause } from './causes.ts';
 import { type Closing, causesAbove, lacksScore, nextLines, stopLines, tallyLine, whole } from './closing-lines.ts';
 import type { PartReport, ReportDocument } from './document.ts';
 import { partHeading } from './formats/list.ts';
 import { judge } from './judgement.ts';
+import { markOf, markText } from './mark.ts';
 import { otherPointsText, outcomesOf, skippedPointsText } from './test-outcome.ts';
 import { VERDICT_MARKS, type VerdictLine, verdictLines } from './verdict-lines.ts';
 
@@ -69,11 +69,10 @@ function blank(order: number): Paragraph {
 
 /** The title and the points of one part or of all. */
 export function summaryHeading(parts: readonly PartReport[], paint: ChalkInstance): string {
-  const sum = (key: 'earned' | 'points') => showNumber(sumPoints(parts.map((part) => part[key])));
   const [first] = parts;
   const heading = first && parts.length === 1 ? partHeading(first, paint) : paint.bold('All parts together');
   if (lacksScore(parts)) return heading;
-  return `${heading}   ${paint.dim(`${sum('earned')} of ${sum('points')} points`)}`;
+  return `${heading}   ${paint.dim(markText(markOf(parts), showNumber))}`;
 }
 
 export function verdictParagraphs({ state, text, details }: VerdictLine, paint: ChalkInstance): Paragraph[] {

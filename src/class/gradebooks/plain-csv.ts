@@ -1,5 +1,6 @@
 import { roundPoints } from '../../verdict/points.ts';
 import { adjustmentLines } from '../grades/adjusted-points.ts';
+import { bonusOf, mayHaveBonus } from '../grades/bonus.ts';
 import type { RunIdentity, SubmissionGrade } from '../grades/class-document.ts';
 import { type Cell, type CsvOptions, csvText } from './csv-text.ts';
 import type { Gradebook } from './gradebook.ts';
@@ -20,16 +21,22 @@ const COLUMNS: Readonly<Record<string, (grade: SubmissionGrade, run: RunIdentity
 };
 
 /**
- * The text of `grades.csv`: one row per submission, ending with the points of each part. A score that is not decided
+ * The text of `grades.csv`: one row per submission, ending with the points of each part, and the bonus if there is any. A score that is not decided
  * yet is blank.
  */
 export function plainCsv({ run, submissions }: Gradebook, options: CsvOptions): string {
+  const hasBonus = submissions.some(mayHaveBonus);
   const row = (entry: SubmissionGrade) => [
     ...Object.values(COLUMNS).map((cellOf) => cellOf(entry, run)),
     ...run.parts.map((id) => {
       const part = entry.parts.find((candidate) => candidate.id === id);
       return part === undefined || entry.score === null ? null : roundPoints(part.earned);
     }),
+    ...(hasBonus ? [entry.score === null ? null : bonusOf(entry)] : []),
   ];
-  return csvText([...Object.keys(COLUMNS), ...run.parts], submissions.map(row), options);
+  return csvText(
+    [...Object.keys(COLUMNS), ...run.parts, ...(hasBonus ? ['bonus'] : [])],
+    submissions.map(row),
+    options,
+  );
 }

@@ -5,6 +5,7 @@ import type { ReportDocument } from '../../report/document.ts';
 import { outcomesOf } from '../../report/test-outcome.ts';
 import { roundPoints, sumPoints } from '../../verdict/points.ts';
 import { adjustmentLines } from './adjusted-points.ts';
+import { bonusOf, mayHaveBonus } from './bonus.ts';
 import type { ClassDocument, SubmissionGrade } from './class-document.ts';
 import { openReviews } from './open-reviews.ts';
 
@@ -59,6 +60,7 @@ function columnsOf(document: ClassDocument): Record<string, CellOf> {
       adjustments: (grade) => adjustmentLines(grade).join('; '),
     }),
     ...(remedies.size > 0 && { remedy: ({ id }) => remedies.get(id) }),
+    ...(submissions.some(mayHaveBonus) && { bonus: ifGraded(bonusOf) }),
   };
 }
 

@@ -80,6 +80,11 @@ const submission = z.object({
   late: lateDecision.nullable(),
   isMarkedLate: z.literal(true).exactOptional().describe('Present if only the platform says that the work is late.'),
   score: number.nullable().describe('The points for the gradebook; null: a blank, not a zero.'),
+  bonus: number
+    .exactOptional()
+    .describe(
+      'The part of `score` that comes from optional tests, or that the staff have added; absent without either.',
+    ),
   report: reportSchema.describe('Every run, as `labs test --reporter json` prints it, without real time.'),
 });
 

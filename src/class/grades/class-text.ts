@@ -1,6 +1,8 @@
 import type { ChalkInstance } from 'chalk';
 import { shownLine } from '../../base/shown-text.ts';
+import { shortMark } from '../../report/mark.ts';
 import { portsName } from '../../report/verdicts.ts';
+import { bonusOf, markOfGrade, markOfPart } from './bonus.ts';
 import type { ClassDocument, ClassSummary, SubmissionGrade } from './class-document.ts';
 import { countedTests, hasHistogram } from './class-figures.ts';
 import { HOW_TO_ADJUST, isUnfinished, needsReview, openReviews } from './open-reviews.ts';
@@ -31,14 +33,15 @@ export function classText(document: ClassDocument, paint: ChalkInstance): string
 }
 
 function submissionLine(grade: SubmissionGrade, width: number, paint: ChalkInstance): string {
-  const { status, parts, points, earned, score, late, leftOut } = grade;
+  const { status, parts, earned, late, leftOut } = grade;
+  const mark = markOfGrade(grade);
   const problem = grade.problem ?? grade.untouched ?? null;
   const name = nameOf(grade).padEnd(width);
   if (status === 'missing') return `  ${name}  ${paint.dim(shownLine(problem ?? 'nothing was submitted'))}`;
-  const colour = status === 'incomplete' ? paint.yellow : score === points ? paint.green : paint.red;
-  const total = status === 'incomplete' ? 'incomplete' : `${score} of ${points}`;
+  const colour = mark === undefined ? paint.yellow : mark.earned >= mark.points ? paint.green : paint.red;
+  const total = mark === undefined ? 'incomplete' : shortMark(mark);
   const byPart = (grade.question === undefined ? parts : [])
-    .map((part) => `${part.id} ${part.earned}/${part.points}`)
+    .map((part) => `${part.id} ${shortMark(markOfPart(grade, part), '/')}`)
     .join('  ');
   const lateness = late === null || late.factor === 1 ? '' : `  late: ${earned} × ${late.factor}`;
   const isToldInReview = status === 'incomplete' && grade.question === undefined && !isUnfinished(grade);
@@ -74,12 +77,13 @@ function summaryLines(document: ClassDocument, points: number, paint: ChalkInsta
     ...(incomplete > 0 ? [`${incomplete} incomplete`] : []),
     ...(missing > 0 ? [`${missing} missing`] : []),
   ];
+  const bonus = document.submissions.some((grade) => bonusOf(grade) > 0) ? ' (bonus included)' : '';
   const most = Math.max(...histogram.map(({ count }) => count), 1);
   const hardest = countedTests(document)
     .filter(({ passed, of }) => passed < of)
     .slice(0, HARDEST_TOLD);
   return [
-    `${paint.bold(counts.join(', '))}${mean === null ? '' : `   mean ${mean}, median ${median} of ${points}`}`,
+    `${paint.bold(counts.join(', '))}${mean === null ? '' : `   mean ${mean}, median ${median} of ${points}${bonus}`}`,
     ...(hasHistogram(summary)
       ? ['', 'submissions by score', ...histogram.map((bucket) => histogramLine(bucket, most))]
       : []),

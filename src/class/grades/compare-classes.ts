@@ -1,4 +1,5 @@
 import { adjustmentLines } from './adjusted-points.ts';
+import { bonusOf } from './bonus.ts';
 import type { ClassDocument, SubmissionGrade } from './class-document.ts';
 
 /** The difference between two runs in one submission's grade. */
@@ -7,6 +8,8 @@ export interface GradeChange {
   /** Null when there was no score. */
   before: number | null;
   after: number | null;
+  /** The bonus in these scores; absent if neither has one. */
+  bonus?: { before: number; after: number };
   tests: { id: string; before: number; after: number }[];
   /** The staff's decisions in words; absent if neither run has any. */
   adjustments?: { removed: string[]; added: string[]; kept: string[] };
@@ -65,9 +68,18 @@ export function changeOf(before: SubmissionGrade, after: SubmissionGrade): Grade
     id: before.id,
     before: before.score,
     after: after.score,
+    ...bonusChange(before, after),
     tests: ids
       .map((id) => ({ id, before: was.get(id) ?? 0, after: is.get(id) ?? 0 }))
       .filter((test) => test.before !== test.after),
     ...(old.length + now.length > 0 && { adjustments }),
   };
+}
+
+export function bonusChange(
+  old: SubmissionGrade | undefined,
+  now: SubmissionGrade | undefined,
+): Pick<GradeChange, 'bonus'> {
+  const [before = 0, after = 0] = [old, now].map((grade) => grade && bonusOf(grade));
+  return before + after > 0 ? { bonus: { before, after } } : {};
 }

@@ -1,13 +1,14 @@
 import { isDeepStrictEqual } from 'node:util';
 import { firstNames } from '../../base/first-names.ts';
 import { shownLine } from '../../base/shown-text.ts';
+import { scoreText } from '../../report/mark.ts';
 import { shownPerson } from '../people/keys.ts';
 import { decisionsOf } from '../record/adjustment-targets.ts';
 import type { GradeSpec } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
 import { timeOfEntry } from '../tables/read-time.ts';
 import type { ClassDocument, SubmissionGrade } from './class-document.ts';
-import { changeOf } from './compare-classes.ts';
+import { bonusChange, changeOf, type GradeChange } from './compare-classes.ts';
 import { isUnfinished } from './open-reviews.ts';
 
 /** A class at one moment. */
@@ -18,7 +19,7 @@ export interface GradedClass {
   document: ClassDocument;
 }
 
-export interface MarkChange {
+export interface MarkChange extends Pick<GradeChange, 'bonus'> {
   assignment: string | undefined;
   student: string;
   /** A score, or the reason for which there is none. */
@@ -43,12 +44,22 @@ export function markChanges(before: GradedClass, after: GradedClass): MarkChange
     const [old, now] = [was.get(id), is.get(id)];
     const [from, to] = [shownMark(old), shownMark(now)];
     const student = shownPerson((now ?? old)?.grade ?? { id, student: {} });
-    const change = { assignment: after.spec.assignment, student, before: from, after: to };
+    const change = {
+      assignment: after.spec.assignment,
+      student,
+      before: from,
+      after: to,
+      ...bonusChange(old?.grade, now?.grade),
+    };
     if (old === undefined) return [{ ...change, reasons: ['new in the class'] }];
     if (now === undefined) return [{ ...change, reasons: ['removed from the run, or now has a different id'] }];
     // The first verdicts of a run that was interrupted change no mark.
     if (isUnfinished(old.grade) && old.entry.replaced === undefined) return [];
-    const isSame = from === to && old.grade.points === now.grade.points && daysOf(old) === daysOf(now);
+    const isSame =
+      from === to &&
+      change.bonus?.before === change.bonus?.after &&
+      old.grade.points === now.grade.points &&
+      daysOf(old) === daysOf(now);
     return isSame ? [] : [{ ...change, reasons: reasonsFor(old, now) }];
   });
 }
@@ -58,10 +69,11 @@ export function changesText(changes: readonly MarkChange[]): string {
   if (changes.length === 0) return 'no grade has changed';
   const gain = ({ before, after }: MarkChange) =>
     typeof before === 'number' && typeof after === 'number' ? Math.sign(after - before) : 2;
+  const shown = (mark: number | string, bonus?: number) => (typeof mark === 'number' ? scoreText(mark, bonus) : mark);
   const lines = changes
     .toSorted((a, b) => gain(a) - gain(b))
-    .flatMap(({ assignment, student, before, after, reasons }) => [
-      `  ${assignment === undefined ? '' : `${assignment}  `}${shownLine(student)}: ${before} → ${after}`,
+    .flatMap(({ assignment, student, before, after, bonus, reasons }) => [
+      `  ${assignment === undefined ? '' : `${assignment}  `}${shownLine(student)}: ${shown(before, bonus?.before)} → ${shown(after, bonus?.after)}`,
       ...reasons.map((reason) => `      ${shownLine(reason, REASON_CHARS_MAX)}`),
     ]);
   return [`${changes.length} ${changes.length === 1 ? 'grade has' : 'grades have'} changed:`, ...lines].join('\n');

@@ -1,15 +1,21 @@
 import { listNames } from '../../base/first-names.ts';
 import { groupBy, groupsOf } from '../../base/group-by.ts';
 import { showNumber } from '../../base/show-number.ts';
+import { markText } from '../../report/mark.ts';
 import { verdictOn } from '../../verdict/points.ts';
 import type { GradeSpec } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
+import { markOfPart } from './bonus.ts';
 import type { SubmissionGrade } from './class-document.ts';
 
 /** The reasons for which the staff may want to read a submission, although its score stands. */
 export function secondLooks(grade: SubmissionGrade): string[] {
   const ofParts = grade.report.parts.flatMap(({ id, tests: runs }) => {
-    const { points = 0, earned = 0 } = grade.parts.find((part) => part.id === id) ?? {};
+    const part = grade.parts.find((each) => each.id === id) ?? { id, points: 0, earned: 0 };
+    const required = markOfPart(grade, part);
+    const { points, earned } = required;
+    if (earned < points && part.earned >= points)
+      return `${id}: its bonus makes up for failed tests: ${markText(required)}`;
     const courseRuns = runs.filter(({ suite }) => suite === 'course');
     const ofCourse = groupsOf(courseRuns, (run) => run.id);
     const passed = ofCourse.filter((own) => verdictOn(own.map((run) => run.courseStatus ?? run.status)) === 'passed');

@@ -7,9 +7,11 @@ import { renderPage } from '../../pages/render-page.ts';
 import type { TestReport } from '../../report/document.ts';
 import { brokenRule } from '../../report/losses.ts';
 import { machineNote } from '../../report/machine-note.ts';
+import { scoreText } from '../../report/mark.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import { sumPoints } from '../../verdict/points.ts';
 import { adjustmentLines, changeText, isReviewed, isSetByStaff, lossesOf } from '../grades/adjusted-points.ts';
+import { bonusOf } from '../grades/bonus.ts';
 import type { ClassDocument, ClassSummary, SubmissionGrade, TestGrade } from '../grades/class-document.ts';
 import { countedTests, hasHistogram } from '../grades/class-figures.ts';
 import { classWarnings } from '../grades/class-warnings.ts';
@@ -64,14 +66,15 @@ ${brokenRules(document, link)}${passRates(document)}
 function tiles(document: ClassDocument): Markup {
   const { submissions, graded, incomplete, missing, mean, median } = document.summary;
   const points = Math.max(0, ...document.submissions.map((submission) => submission.points));
+  const bonus = document.submissions.some((grade) => bonusOf(grade) > 0) ? ' (bonus included)' : '';
   const score = (value: number | null) => (value === null ? '–' : showNumber(value, 2));
   const all: readonly (readonly [string, string])[] = [
     ['submissions', showNumber(submissions)],
     ['graded', showNumber(graded)],
     ['incomplete', showNumber(incomplete)],
     ['missing', showNumber(missing)],
-    [`mean of ${showNumber(points, 2)}`, score(mean)],
-    ['median', score(median)],
+    [`mean of ${showNumber(points, 2)}${bonus}`, score(mean)],
+    [`median${bonus}`, score(median)],
   ];
   return html`<ul class="tiles">${all.map(
     ([name, value]) => html`<li class="${name.split(' ')[0]}"><b>${value}</b> ${name}</li>`,
@@ -224,6 +227,7 @@ export function heatMap(document: ClassDocument, hrefs: ReadonlyMap<string, stri
 
   function rowOf(submission: SubmissionGrade): HeatMapRow {
     const { id, student, status, score } = submission;
+    const bonus = bonusOf(submission);
     const grades = new Map(submission.tests.map((test) => [test.id, test]));
     const runs = runsOf(submission);
     const notes: Record<number, string> = {};
@@ -244,6 +248,7 @@ export function heatMap(document: ClassDocument, hrefs: ReadonlyMap<string, stri
       href: hrefs.get(id) ?? '',
       status,
       score,
+      ...(score !== null && bonus > 0 && { scoreText: scoreText(score, bonus) }),
       cells: cells.join(''),
       notes,
     };

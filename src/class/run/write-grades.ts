@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { withProgress } from '../../report/with-progress.ts';
+import { writeExcelCopy } from '../gradebooks/excel-copy.ts';
 import { classCsv } from '../grades/class-csv.ts';
 import type { ClassDocument } from '../grades/class-document.ts';
 import { GRADES_NAME } from '../grades/read-class-document.ts';
@@ -45,7 +46,9 @@ export function writeGrades(folder: RunFolder, document: ClassDocument): GradesR
       yield piece;
     }
   }
-  folder.write(CSV_NAME, classCsv(document));
+  const table = classCsv(document);
+  folder.write(CSV_NAME, table);
+  writeExcelCopy(folder.path, table);
   folder.write(GRADES_NAME, hashed());
   writePages(classPages(document), join(folder.path, REPORT_NAME));
   return { type: 'grades', digest: hash.digest('hex') };

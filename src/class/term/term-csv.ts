@@ -3,14 +3,16 @@ import type { TermDocument } from './term-document.ts';
 
 /** The table of a term: one row per student, with the score and the late days of each assignment. No score is a blank. */
 export function termCsv({ assignments, students }: TermDocument, options: CsvOptions): string {
+  const hasBonus = students.some(({ marks }) => marks.some((mark) => mark?.bonus !== undefined));
   const header = [
     ...['student_id', 'name', 'email'],
     ...assignments.map(({ id }) => `score_${id}`),
     ...['score', 'max_score'],
     ...assignments.map(({ id }) => `late_days_${id}`),
     ...['late_days_used', 'note'],
+    ...(hasBonus ? ['bonus'] : []),
   ];
-  const rows = students.map(({ id, student, marks, score, points, lateDaysUsed }) => [
+  const rows = students.map(({ id, student, marks, score, bonus = 0, points, lateDaysUsed }) => [
     ...[id, student.name ?? '', student.email ?? ''],
     ...marks.map((mark) => mark?.score ?? null),
     ...[score, points],
@@ -22,6 +24,7 @@ export function termCsv({ assignments, students }: TermDocument, options: CsvOpt
         return note ? [`${assignments[i]?.id}: ${note}`] : [];
       })
       .join('\n'),
+    ...(hasBonus ? [score === null ? null : bonus] : []),
   ]);
   return csvText(header, rows, options);
 }

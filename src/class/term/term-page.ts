@@ -1,6 +1,7 @@
 import { showNumber } from '../../base/show-number.ts';
 import { html, type Markup } from '../../pages/markup.ts';
 import { renderPage } from '../../pages/render-page.ts';
+import { markOfScore, scoreText, shortMark } from '../../report/mark.ts';
 import { pageNames } from '../pages/page-names.ts';
 import { shownPerson } from '../people/keys.ts';
 import type { TermDocument, TermMark, TermRow } from './term-document.ts';
@@ -59,8 +60,8 @@ function studentRow(row: TermRow, hrefOf: (mark: TermMark, i: number) => string)
     const lateness = mark.lateDaysUsed === 0 ? 'late' : days;
     const remark =
       mark.status === 'graded' && mark.note !== '' ? (mark.isOnlyAdjusted ? 'adjusted' : lateness) : undefined;
-    return html`<td data-value="${mark.score ?? -1}"><a href="${hrefOf(mark, i)}">${mark.score === null ? mark.status : mark.score}</a>${remark && html` <small title="${mark.note}">${remark}</small>`}</td>`;
+    return html`<td data-value="${mark.score ?? -1}"><a href="${hrefOf(mark, i)}">${mark.score === null ? mark.status : scoreText(mark.score, mark.bonus)}</a>${remark && html` <small title="${mark.note}">${remark}</small>`}</td>`;
   });
   return html`
-<tr><th scope="row"><bdi>${shownPerson(row)}</bdi></th>${cells}<td data-value="${score ?? -1}">${score === null ? 'incomplete' : `${score} of ${points}`}</td><td data-value="${lateDaysUsed ?? -1}">${lateDaysUsed ?? '?'}</td></tr>`;
+<tr><th scope="row"><bdi>${shownPerson(row)}</bdi></th>${cells}<td data-value="${score ?? -1}">${score === null ? 'incomplete' : shortMark(markOfScore(score, points, row.bonus))}</td><td data-value="${lateDaysUsed ?? -1}">${lateDaysUsed ?? '?'}</td></tr>`;
 }

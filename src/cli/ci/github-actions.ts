@@ -43,11 +43,18 @@ export function reportToGithub(
   if (isLog) process.stdout.write(renderReport(github, gated, facts));
   const { GITHUB_STEP_SUMMARY, GITHUB_OUTPUT } = facts.environment;
   if (GITHUB_STEP_SUMMARY) appendFileSync(GITHUB_STEP_SUMMARY, renderReport(markdown, document, facts));
-  const { earned, points } = document.summary;
+  const { earned, points, bonus } = document.summary;
   const { passed } = judge(document).tally;
   const { failed } = judge(gated).tally;
   if (GITHUB_OUTPUT) {
-    const outputs = Object.entries({ earned, points, passed, failed, reports: resolve(reportsFolder) });
+    const outputs = Object.entries({
+      earned,
+      points,
+      passed,
+      failed,
+      reports: resolve(reportsFolder),
+      ...(bonus !== undefined && { bonus }),
+    });
     appendFileSync(GITHUB_OUTPUT, outputs.map(([name, value]) => `${name}=${value}\n`).join(''));
   }
 }

@@ -5,6 +5,7 @@ import { shownLine } from '../../base/shown-text.ts';
 import { classWarnings } from '../../class/grades/class-warnings.ts';
 import { type ClassComparison, compareClasses, type GradeChange } from '../../class/grades/compare-classes.ts';
 import { RunFolder } from '../../class/run/run-folder.ts';
+import { scoreText } from '../../report/mark.ts';
 
 const ADJUSTMENT_CHARS_MAX = 400;
 
@@ -41,11 +42,12 @@ function section(title: string, lines: readonly string[], paint: (text: string) 
   return lines.length === 0 ? [] : [paint(title), ...lines.map((line) => `  ${line}`), ''];
 }
 
-function changeText({ id, before, after, tests, adjustments }: GradeChange): string {
+function changeText({ id, before, after, bonus, tests, adjustments }: GradeChange): string {
+  const shown = (score: number | null, own?: number) => (score === null ? 'no score' : scoreText(score, own));
   const marked = (mark: string, lines: readonly string[] = []) =>
     lines.map((line) => `${mark}: ${shownLine(line, ADJUSTMENT_CHARS_MAX)}`);
   return [
-    `${shownLine(id)}: ${before ?? 'no score'} → ${after ?? 'no score'}`,
+    `${shownLine(id)}: ${shown(before, bonus?.before)} → ${shown(after, bonus?.after)}`,
     ...tests.map((test) => `${test.id}: ${test.before} → ${test.after}`),
     ...marked('no longer', adjustments?.removed),
     ...marked('new', adjustments?.added),

@@ -10,6 +10,7 @@ import { TERM_NAME, TermFolder } from '../../class/term/term-folder.ts';
 import { assignmentsOf } from '../../config/assignments.ts';
 import { openConfig } from '../../plan/open-config.ts';
 import type { ConfigOptions } from '../../plan/options.ts';
+import { markOfScore, scoreText, shortMark } from '../../report/mark.ts';
 import { inTerm, termFiles } from '../grade/conclude-run.ts';
 import { termWarnings } from './term-warnings.ts';
 
@@ -58,9 +59,9 @@ function termText({ assignments, students }: TermDocument): string {
       shownLine(shownPerson(row), NAME_CHARS),
       ...row.marks.map((mark) => {
         if (mark === null) return '-';
-        return `${mark.score ?? mark.status}${mark.lateDaysUsed > 0 ? ` (${mark.lateDaysUsed} d)` : ''}`;
+        return `${mark.score === null ? mark.status : scoreText(mark.score, mark.bonus)}${mark.lateDaysUsed > 0 ? ` (${mark.lateDaysUsed} d)` : ''}`;
       }),
-      row.score === null ? 'incomplete' : `${row.score} of ${row.points}`,
+      row.score === null ? 'incomplete' : shortMark(markOfScore(row.score, row.points, row.bonus)),
       `${row.lateDaysUsed ?? '?'}`,
     ]),
   ];

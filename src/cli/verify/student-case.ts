@@ -3,6 +3,7 @@ import { known } from '../../base/assert.ts';
 import { shownPath } from '../../base/paths.ts';
 import { shownLine, shownText } from '../../base/shown-text.ts';
 import { adjustmentLines, lossesOf } from '../../class/grades/adjusted-points.ts';
+import { markOfGrade } from '../../class/grades/bonus.ts';
 import type { SubmissionGrade } from '../../class/grades/class-document.ts';
 import { gradeSubmission } from '../../class/grades/submission-grade.ts';
 import { markTests } from '../../class/grades/test-marks.ts';
@@ -20,6 +21,7 @@ import { overridesForAnyConfig, replayLine } from '../../execution/replay-line.t
 import { asidesOf } from '../../report/asides.ts';
 import { HIDDEN } from '../../report/hide-tests.ts';
 import { accountText, ruleText } from '../../report/losses.ts';
+import { shortMark } from '../../report/mark.ts';
 import { isHidden, isScenario } from '../../testkit/lab-test/lab-test.ts';
 import { showScenarioLine } from '../../testkit/lab-test/user-scenario.ts';
 import { describeRuling } from '../../verdict/registry.ts';
@@ -96,10 +98,11 @@ function factLines(
   grade: SubmissionGrade,
   { code, rulings }: { code: string; rulings: readonly string[] },
 ): string[] {
-  const { score, points, status, problem, late, leftOut } = grade;
+  const { status, problem, late, leftOut } = grade;
+  const mark = markOfGrade(grade);
   const time = timeOfEntry(entry);
   const facts = [
-    `${shownPerson(entry)}: ${score === null ? status : `${score} of ${points}`}`,
+    `${shownPerson(entry)}: ${mark === undefined ? status : shortMark(mark)}`,
     entry.digest && `  code       ${code}`,
     time && `  submitted  ${shownTime(time)}`,
     late && `  lateness   ${late.explanation}`,

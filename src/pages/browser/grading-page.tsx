@@ -80,12 +80,13 @@ function App({ server }: { server: GradingServer }) {
 }
 
 function Line({
-  student: { key, label, status, score, points, failures },
+  student: { key, label, status, score, points, bonus = 0, failures },
   isOpen,
 }: {
   student: StudentView;
   isOpen: boolean;
 }) {
+  const required = Math.round(((score ?? 0) - bonus) * 100) / 100;
   return (
     <a href={`#${key}`} aria-current={isOpen}>
       <bdi class="one-line">{label}</bdi>
@@ -97,8 +98,9 @@ function Line({
       {score === null ? (
         <span class={`status ${status}`}>{status}</span>
       ) : (
-        <span class={`mark ${score >= points ? 'passed' : score > 0 ? 'partly' : 'failed'}`}>
-          {showNumber(score, 2)} / {showNumber(points, 2)}
+        <span class={`mark ${required >= points ? 'passed' : score > 0 ? 'partly' : 'failed'}`}>
+          {showNumber(required, 2)} / {showNumber(points, 2)}
+          {bonus > 0 && ` + ${showNumber(bonus, 2)} bonus`}
         </span>
       )}
     </a>

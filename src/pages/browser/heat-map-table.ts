@@ -52,7 +52,11 @@ export function drawHeatMap(place: HTMLElement, data: HeatMapData): void {
   const corner = sortHead('Submission');
   const scoreHead = sortHead('Score');
   const body = element('tbody', {});
-  const widths = [element('col', { class: 'submission' }), element('col', { class: 'score' })];
+  const hasBonus = data.rows.some(({ scoreText }) => scoreText !== undefined);
+  const widths = [
+    element('col', { class: 'submission' }),
+    element('col', { class: hasBonus ? 'score with-bonus' : 'score' }),
+  ];
   const table = element(
     'table',
     { class: 'map' },
@@ -178,14 +182,14 @@ function codeAt({ id, cells }: HeatMapRow, column: number): CellCode {
 }
 
 function drawRow(row: HeatMapRow, tests: readonly HeatMapTest[]): DrawnRow {
-  const { id, name, href, status, score } = row;
+  const { id, name, href, status, score, scoreText } = row;
   const link = element(
     'a',
     { href, title: name === '' ? id : `${id}: ${name}` },
     element('bdi', {}, name === '' || name === id ? id : `${id} (${name})`),
   );
   const head = element('th', { scope: 'row', class: 'submission' }, link);
-  const shown = score === null ? status : String(score);
+  const shown = score === null ? status : (scoreText ?? String(score));
   const line = element('tr', {}, head, element('td', { class: `score ${status}` }, shown));
   const cells = tests.map(({ anchor }, column) => {
     const code = codeAt(row, column);

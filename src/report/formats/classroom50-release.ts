@@ -1,4 +1,5 @@
 import type { ReportFormat } from '../format.ts';
+import { markOf, shortMark } from '../mark.ts';
 import { markedText, outcomeLine } from '../outcome-text.ts';
 import { outcomesOf } from '../test-outcome.ts';
 import { escapeHtml, overview } from './markdown.ts';
@@ -10,14 +11,13 @@ export const classroom50Release: ReportFormat = {
   maxBytes: 120_000,
   showsAll: true,
   render(document, facts) {
-    const { earned, points } = document.summary;
     const rows = outcomesOf(document).map(
       (test) =>
-        `<tr><td>${test.id}</td><td>${test.earned} of ${test.points}</td><td>${test.shown.failure ? `\n\n<pre>${escapeHtml(markedText(test, facts))}</pre>\n\n` : escapeHtml(outcomeLine(test))}</td></tr>`,
+        `<tr><td>${test.id}</td><td>${test.earned} of ${test.points}${test.shown.isOptional ? ' (bonus)' : ''}</td><td>${test.shown.failure ? `\n\n<pre>${escapeHtml(markedText(test, facts))}</pre>\n\n` : escapeHtml(outcomeLine(test))}</td></tr>`,
     );
     return [
       ...overview(document, facts),
-      `Exact points: ${earned} of ${points}. The score in \`result.json\` is made of whole points, each test rounded.`,
+      `Exact points: ${shortMark(markOf(document.parts))}. The score in \`result.json\` is made of whole points, each test rounded.`,
       '',
       '<table>',
       ...rows,

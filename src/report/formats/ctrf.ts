@@ -38,7 +38,12 @@ export const ctrf: ReportFormat = {
           stop: Math.round(facts.finishedAtMs),
         },
         tests: outcomes.map(entry),
-        extra: { points: document.summary.points, earned: document.summary.earned, seed: document.seed },
+        extra: {
+          points: document.summary.points,
+          earned: document.summary.earned,
+          bonus: document.summary.bonus,
+          seed: document.seed,
+        },
       },
     };
     return `${JSON.stringify(report, null, 2)}\n`;

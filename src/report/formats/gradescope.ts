@@ -2,6 +2,7 @@ import { withoutWithheld } from '../combine-documents.ts';
 import type { ReportFacts, ReportFormat } from '../format.ts';
 import { accountText, warningsOf } from '../losses.ts';
 import { machineNote } from '../machine-note.ts';
+import { markOf, markText } from '../mark.ts';
 import { markedText } from '../outcome-text.ts';
 import { nameOf, outcomesOf, undecidedNote } from '../test-outcome.ts';
 import { verdictsText } from '../verdicts.ts';
@@ -26,8 +27,13 @@ export const gradescope: ReportFormat = {
     const { verdicts } = shown.summary;
     const machine = machineNote(shown);
     const late = lateness(facts);
+    const mark = markOf(shown.parts);
     const output = [
       `labs ${facts.labsVersion}, ${facts.course}`,
+      // Gradescope's own total has the bonus in it.
+      ...(mark.bonus === undefined
+        ? []
+        : [`${markText(mark)}${shown === document ? '' : ', without the hidden tests'}`]),
       ...(machine === undefined ? [] : [machine]),
       ...(verdicts === undefined ? [] : [verdictsText(verdicts, facts.isGo)]),
       ...(note === undefined ? [] : [note]),
@@ -71,6 +77,7 @@ export const gradescope: ReportFormat = {
         tool: 'labs',
         version: facts.labsVersion,
         is_complete: isComplete,
+        bonus: document.summary.bonus,
         ...(late === undefined ? {} : { late_by_ms: late.byMs, is_after_late_due_date: late.isTooLate }),
       },
     };

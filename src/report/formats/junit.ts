@@ -29,7 +29,7 @@ function suite(part: PartReport, { startedAtMs }: ReportFacts): string[] {
   const timestamp = new Date(startedAtMs).toISOString().slice(0, 19);
   return [
     `  <testsuite ${attributes({ name: `${part.id} ${part.title}`, ...counts(outcomes), timestamp })}>`,
-    ...properties('    ', { points: part.points, earned: part.earned }),
+    ...properties('    ', { points: part.points, earned: part.earned, bonus: part.bonus }),
     ...outcomes.flatMap(testCase),
     '  </testsuite>',
   ];

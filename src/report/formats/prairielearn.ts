@@ -1,5 +1,6 @@
 import type { ReportFormat } from '../format.ts';
 import { machineNote } from '../machine-note.ts';
+import { markOf, markText } from '../mark.ts';
 import { markedText, outcomeLine } from '../outcome-text.ts';
 import { outcomesOf, undecidedNote } from '../test-outcome.ts';
 
@@ -27,7 +28,7 @@ export const prairielearn: ReportFormat = {
       gradable: errors.length === 0,
       score: errors.length > 0 || points === 0 ? 0 : Math.min(1, earned / points),
       ...(errors.length === 0 ? {} : { format_errors: errors }),
-      message: [`${earned} of ${points} points`, machineNote(document)].filter(Boolean).join('. '),
+      message: [markText(markOf(document.parts)), machineNote(document)].filter(Boolean).join('. '),
       tests: outcomes.map((test) => ({
         name: test.id,
         description: test.title,

@@ -4,9 +4,10 @@ import { findReference } from '../../base/reference-path.ts';
 import { showNumber } from '../../base/show-number.ts';
 import type { Problem, Score, SeedView, Status, StudentState, TestView } from '../../pages/student-data.ts';
 import type { PartReport } from '../../report/document.ts';
+import { markOf } from '../../report/mark.ts';
 import { plannedName } from '../../report/test-name.ts';
 import { isScenario } from '../../testkit/lab-test/lab-test.ts';
-import { sumPoints, VERDICTS } from '../../verdict/points.ts';
+import { VERDICTS } from '../../verdict/points.ts';
 import { searchedRuns } from './idle-search.ts';
 import { hasFailed, isCurrent, isStub, type Row, type Slot } from './result-grid.ts';
 import { untraced } from './seek-causes.ts';
@@ -56,8 +57,12 @@ export function studentState(tester: Tester, problems: readonly Problem[]): Stud
 
 /** The points as the terminal rounds them. */
 function scoreOf(parts: readonly PartReport[]): Score {
-  const sum = (key: keyof Score) => showNumber(sumPoints(parts.map((part) => part[key])));
-  return { earned: sum('earned'), points: sum('points') };
+  const { earned, points, bonus } = markOf(parts);
+  return {
+    earned: showNumber(earned),
+    points: showNumber(points),
+    ...(bonus?.earned && { bonus: showNumber(bonus.earned) }),
+  };
 }
 
 /** The name by which a student knows the folder. Every hand-out has a `src`. */

@@ -195,11 +195,11 @@ describe.skipIf(!hasRedis())('a queue on a real Redis', () => {
     await startRedis();
     const broken = await startWorker();
     execFileSync('prlimit', ['--pid', String(broken.child.pid), '--fsize=0']);
-    const grader = await startGrader('full/run');
+    const grader = await startGrader('disk/run');
     expect(await broken.exitCode).toBe(3);
     expect(broken.output()).toMatch(/takes no more jobs: cannot write/);
     await startWorker();
-    await expectGradesOfOneMachine(grader, 'full/run');
+    await expectGradesOfOneMachine(grader, 'disk/run');
     expect(grader.output().match(/\(process \d+\) is broken/g)).toEqual([`(process ${broken.child.pid}) is broken`]);
     expect(
       ask('keys', 'bull:*')

@@ -84,6 +84,7 @@ function Score({ page }: { page: StudentPage }) {
       </div>
       <p class="score" title="Points of the enabled parts">
         <b>{score.earned}</b> / {score.points} <span class="hidden">points</span>
+        {score.bonus && ` + ${score.bonus} bonus`}
       </p>
       {status.done < status.total && <progress aria-label="Runs" max={status.total} value={status.done} />}
     </div>
@@ -127,6 +128,7 @@ function Part({ page, part, isListed, isSearched }: PartProps) {
         </button>
         <small>
           {hasRun ? score.earned : '–'}/{score.points} <span class="hidden">points</span>
+          {score.bonus && ` + ${score.bonus} bonus`}
         </small>
       </div>
       <div class="verdicts" aria-live="polite">

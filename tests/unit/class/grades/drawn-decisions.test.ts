@@ -122,8 +122,12 @@ const inCsv = (text, column) => {
   const rows = parse(text, { columns: true });
   return IDS.map((id) => numberOf(rows.find((row) => Object.values(row).includes(`${id}@x.edu`))?.[column]));
 };
+/** A second group of the pattern is a bonus that is shown apart. */
 const inText = (textOf, pattern) =>
-  IDS.map((id) => numberOf(new RegExp(pattern.replace('ID', id)).exec(textOf(id))?.[1]));
+  IDS.map((id) => {
+    const [, points, bonus = 0] = new RegExp(pattern.replace('ID', id)).exec(textOf(id)) ?? [];
+    return points === undefined ? null : Math.round(100 * (Number(points) + Number(bonus))) / 100;
+  });
 const tableOf = (head, rowOf) => new Table('', [head, ...IDS.map((id, i) => rowOf(`${id}@x.edu`, i + 1))].join('\n'));
 
 /** View → the scores that it shows. */
@@ -159,13 +163,16 @@ function viewsOf(graded, points) {
     'losses in the feedback': lessLosses(feedbackOf, /^([−+][\d.]+) /gm),
     'grades.json': JSON.parse(tables.get('grades.json')).submissions.map(({ score }) => score),
     'grades.csv': inCsv(tables.get('grades.csv'), 'score'),
-    terminal: inText(() => classText(document, new Chalk({ level: 0 })), '  ID +([\\d.]+) of'),
+    terminal: inText(
+      () => classText(document, new Chalk({ level: 0 })),
+      '  ID +([\\d.]+) of [\\d.]+(?: \\+ ([\\d.]+) bonus)?',
+    ),
     'student’s page': inText(
       (id) => withoutTags(/<header>.*?<\/header>/s.exec(pages.get(`submissions/${id}.html`))[0]),
-      '([\\d.]+)\\s+of',
+      '([\\d.]+)\\s+of [\\d.]+ points(?:, plus ([\\d.]+) bonus)?',
     ),
     'class’s page': inText(() => pages.get('index.html'), '"id":"ID"[^{}]*"score":([\\d.]+)'),
-    'term’s page': inText(() => withoutTags(termPage(term, '..')), ' ID\\s+([\\d.]+) '),
+    'term’s page': inText(() => withoutTags(termPage(term, '..')), ' ID\\s+([\\d.]+) (?:\\+ ([\\d.]+) bonus)?'),
     'term’s table': inCsv(termCsv(term, options), 'score'),
     spreadsheet: inCsv(plainCsv(document, options), 'score'),
     Canvas: inCsv(fillCanvasExport(canvas, document, { assignment: 'Lab' }).text, 'Lab (9)'),
