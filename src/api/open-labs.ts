@@ -31,6 +31,8 @@ export interface Labs {
   run(this: void, id: string, context: VitestContext): Promise<void>;
 }
 
+const NO_TESTS = 'this part has no tests here';
+
 /**
  * Finds the tests of a workspace, for Vitest.
  *
@@ -65,10 +67,12 @@ export async function openLabs(testFileUrl: string, options: CommandOptions = {}
   return {
     testsOf(name) {
       const part = parts.find((each) => each.id === name || each.name === name);
-      if (part !== undefined) return [...part.tests];
+      // Vitest fails a suite without tests.
+      if (part !== undefined) return part.tests.length > 0 ? [...part.tests] : [NO_TESTS];
       throw new Error(`this course has no part ${shown(name)}; it has ${parts.map(({ id }) => id).join(', ')}`);
     },
     async run(id, context) {
+      if (id === NO_TESTS) return context.skip('hidden tests run only in grading');
       if (!listed.has(id) || context?.task === undefined)
         throw new TypeError("run expects a test's id and Vitest's context, as in test.for(testsOf('2A'))('%s', run)");
       if (!rounds.has(id)) startRound(id, context);

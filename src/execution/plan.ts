@@ -45,6 +45,11 @@ export function requestedTests({ course, parts, pattern, suite }: Omit<PlanReque
     const message = `the handout has no test for ${parts.join(', ')}, and our tests do not fit it`;
     throw new LabsError('unknown-test', message, { hint: '`labs list` shows its tests' });
   }
+  if (tests.length === 0) {
+    throw new LabsError('unknown-test', `there is no test for ${parts.join(', ')} here`, {
+      hint: 'hidden tests run only in grading; `labs list` shows the others',
+    });
+  }
   const ids = tests.map(({ id }) => id);
   throw new LabsError('unknown-test', `no test of ${[...new Set(ids.map(partOf))].join(', ')} matches '${pattern}'`, {
     hint: suggest(pattern ?? '', ids),

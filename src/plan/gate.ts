@@ -34,7 +34,7 @@ export class Gate {
     const leftOut = [...new Set(plannedRuns.map(({ test }) => test))].filter((test) => !isListed(test));
     const told = listIds(leftOut);
     const listed = plannedRuns.filter(({ test }) => isListed(test));
-    if (listed.length === 0) {
+    if (listed.length === 0 && leftOut.length > 0) {
       throw new LabsError('no-points', `the config leaves out all tests that were asked for: ${told}`, {
         hint: 'list these tests under "parts" in the config, or run them with `labs test`',
       });

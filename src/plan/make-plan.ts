@@ -6,9 +6,10 @@ import { shownPath } from '../base/paths.ts';
 import { shellWord } from '../base/shell-word.ts';
 import { findAssignment } from '../config/assignments.ts';
 import { describeLeftOut } from '../config/handout/list-tests.ts';
-import { requestedTests } from '../execution/plan.ts';
+import { partsCalled, testsCalled } from '../config/names.ts';
+import { type PlanRequest, requestedTests } from '../execution/plan.ts';
 import { seekingRaces } from '../execution/seeking-races.ts';
-import { HANDOUT_COURSE } from '../labs/courses/course.ts';
+import { HANDOUT_COURSE, testsOf } from '../labs/courses/course.ts';
 import { handoutsBelow } from '../submission/code-folders.ts';
 import { type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
 import type { PlannedRun } from '../verdict/run-result.ts';
@@ -66,7 +67,13 @@ export function makePlan(
     : [];
   // The summary of `labs ci` has this note.
   const ofScenarios = command === 'ci' ? [] : submittedNote(workspace.config.submittedScenarios);
-  return { ...setting, tests, standIns, notBegun, notes: [...ofHandouts, ...ofScenarios, ...leftOut, ...notes] };
+  return {
+    ...setting,
+    tests,
+    standIns,
+    notBegun,
+    notes: [...ofHandouts, ...ofScenarios, ...leftOut, ...hiddenPartNotes(choice), ...notes],
+  };
 }
 
 /** The plan of `labs replay`, which makes just the run that it is given. */
@@ -84,7 +91,10 @@ function choose(command: PlanCommand, typed: readonly string[], given: TestOptio
     noteYear([...names, ...(options.run === undefined ? [] : [options.run])], workspace.config);
     const listed = names.length > 0 ? names : ['all'];
     const parts = command === 'list' ? listed : chooseTests(names, options.run, workspace);
-    return { options, workspace, names, tests: requestedTests({ course, parts, pattern: options.test, suite }) };
+    const request = { course, parts, pattern: options.test, suite };
+    // A platform would take an autograder's empty report for a score of 0.
+    const isEmpty = !options.findCode && hasOnlyHidden(request);
+    return { options, workspace, names, tests: isEmpty ? [] : requestedTests(request) };
   };
   const { config, submission } = workspace;
   const ofYear = orError(() => lookUp(given, workspace));
@@ -98,6 +108,21 @@ function choose(command: PlanCommand, typed: readonly string[], given: TestOptio
   if (ofYear instanceof LabsError)
     throw pointToGoTest(ofYear, workspace, given.run === undefined ? typed : [given.run]);
   return ofYear;
+}
+
+/** A student's copy of a lab may have parts without any test. */
+function hasOnlyHidden({ course, parts, pattern }: Omit<PlanRequest, 'seed' | 'seeds'>): boolean {
+  return pattern === undefined && course.unlisted === undefined && testsCalled(course, parts).length === 0;
+}
+
+/** A note on each chosen part of that kind. */
+function hiddenPartNotes({ names, options, workspace }: Choice): string[] {
+  const { course } = workspace.config;
+  if ((options.run ?? options.test ?? course.unlisted) !== undefined) return [];
+  const named = names.flatMap((name) => name.split(',')).flatMap((name) => partsCalled(course, name.trim()));
+  return (names.length === 0 || names.includes('all') ? course.parts : [...new Set(named)])
+    .filter(({ id }) => testsOf(course, id).length === 0)
+    .map(({ id }) => `part ${id} has no tests here; hidden tests run only in grading`);
 }
 
 function hasCode(choice: Choice | LabsError): boolean {

@@ -1,6 +1,6 @@
 import { inspect } from 'node:util';
 import { suggest } from '../base/suggest.ts';
-import { Mistake, ONE_LINE } from './mistake.ts';
+import { Mistake, ONE_LINE, under } from './mistake.ts';
 import { ScenarioPromise } from './realms/bridge.ts';
 
 /** Nothing checks the types of a scenario before it runs, so each verb checks its arguments. */
@@ -24,9 +24,9 @@ export function expectFields<Options>(given: Options, fields: Fields<Options>): 
   const isPlain = typeof given === 'object' && given?.constructor === Object;
   expectValue(isPlain, `an object with some of the keys ${keys.join(', ')}`, given);
   for (const [key, value] of Object.entries(given as object)) {
-    if (!keys.includes(key)) throw new Mistake(`there is no option '${key}'`, suggest(key, keys));
+    if (!keys.includes(key)) throw new Mistake(`there is no option '${key}'`, suggest(key, keys), [key]);
     const [expected, isRight] = fields[key as keyof Options];
-    expectValue(isRight(value), `${expected} for '${key}'`, value);
+    under([key], () => expectValue(isRight(value), `${expected} for '${key}'`, value));
   }
 }
 

@@ -2,10 +2,22 @@
 export class Mistake extends Error {
   override name = 'Mistake';
   readonly hint: string;
+  /** The path to the wrong value, if that lies in an object: `['nodes', 'server', 'count']`. */
+  readonly keys: readonly string[];
 
-  constructor(message: string, hint: string = '') {
+  constructor(message: string, hint: string = '', keys: readonly string[] = []) {
     super(message);
     this.hint = hint;
+    this.keys = keys;
+  }
+}
+
+/** Runs the check of a value that lies under some keys, and adds these to its mistake. */
+export function under(keys: readonly string[], check: () => void): void {
+  try {
+    check();
+  } catch (error) {
+    throw error instanceof Mistake ? new Mistake(error.message, error.hint, [...keys, ...error.keys]) : error;
   }
 }
 

@@ -24,16 +24,24 @@ export interface SolutionFailure {
 export interface SolutionTrial {
   failures: SolutionFailure[];
   record: SolutionRecord;
-  /** The time of the runs that each student has too, one after the other. */
-  gradingMs: number;
+  /** Test → the time of the runs that each student has too, one after the other. */
+  gradingMs: Map<string, number>;
 }
 
 /** Other code runs differently with the same seeds, so a rare failure of the solution will hit some student. */
 const SEEDS = { further: 2, ofHandoutMin: 10 } as const;
 
-/** The units of a solution: those of a student, and further seeds. Tests without points are left out. */
-export function solutionUnits(spec: GradeSpec, code: Code): { graded: Unit[]; further: Unit[] } {
-  const ids = testsOfSpec(spec).flatMap(({ id, points }) => (points > 0 ? id : []));
+/** The ids of the tests that a solution has to pass. */
+export function testsWithPoints(spec: GradeSpec): string[] {
+  return testsOfSpec(spec).flatMap(({ id, points }) => (points > 0 ? id : []));
+}
+
+/** The units of a solution in some tests: those of a student, and further seeds. */
+export function solutionUnits(
+  spec: GradeSpec,
+  code: Code,
+  ids: readonly string[],
+): { graded: Unit[]; further: Unit[] } {
   const graded = unitsOf(spec, [code]).filter(({ testId }) => ids.includes(testId));
   const further = [...groupBy(graded, ({ testId }) => testId)].flatMap(([testId, own]) => {
     const { original } = testOfSpec(spec, testId);
@@ -49,10 +57,11 @@ export function solutionUnits(spec: GradeSpec, code: Code): { graded: Unit[]; fu
 /** Runs the staff's solution as a student's code would run. Nothing goes into a journal. */
 export async function runSolution(
   code: Code,
+  testIds: readonly string[],
   { spec, executor, onResult }: Pick<SettleOptions, 'spec' | 'executor' | 'onResult'>,
 ): Promise<SolutionTrial> {
   const results = new ClassResults([]);
-  const { graded, further } = solutionUnits(spec, code);
+  const { graded, further } = solutionUnits(spec, code, testIds);
   const units = [...graded, ...further];
   const options: SettleOptions = {
     // The staff are told how many seeds fail, whatever the rule.
@@ -106,10 +115,11 @@ export async function runSolution(
     };
   });
   const recordsOf = (some: readonly Unit[]) => some.flatMap(({ key }) => results.recordsOf(key).slice(0, 1));
+  const timeOf = (some: readonly Unit[]) => recordsOf(some).reduce((sum, { durationMs }) => sum + durationMs, 0);
   return {
     failures,
     record: { type: 'solution', digest: code.digest, budgetsMs: budgetsOf(recordsOf(units), spec) },
-    gradingMs: recordsOf(graded).reduce((sum, { durationMs }) => sum + durationMs, 0),
+    gradingMs: new Map([...groupBy(graded, ({ testId }) => testId)].map(([id, own]) => [id, timeOf(own)])),
   };
 }
 
@@ -133,7 +143,7 @@ export async function passesAll(
   code: Code,
   { spec, executor }: Pick<SettleOptions, 'spec' | 'executor'>,
 ): Promise<boolean> {
-  const units = uniqueBy(solutionUnits(spec, code).graded, ({ testId }) => testId);
+  const units = uniqueBy(solutionUnits(spec, code, testsWithPoints(spec)).graded, ({ testId }) => testId);
   const statuses: UnitRun['status'][] = [];
   // On the real clock, a package's tests share one run.
   const runs = groupBy(units, ({ testId }) => testOfSpec(spec, testId).original?.hasRealClock ?? testId);

@@ -1,8 +1,6 @@
-import { readFileSync } from 'node:fs';
-import { basename, dirname, join, posix, relative, sep } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { matchesGlobs } from '../../base/globs.ts';
-import { uniqueBy } from '../../base/group-by.ts';
 import { makeEmptyFolder, makeFolder } from '../../base/make-folder.ts';
 import { noteNoEffect, printNotes } from '../../base/print-notes.ts';
 import { tarball, writeFiles, zip } from '../../class/autograders/archives.ts';
@@ -15,20 +13,14 @@ import {
   HANDOUT_NAME,
 } from '../../class/autograders/autograder.ts';
 import { installedGo } from '../../class/executors/go-release.ts';
-import { LocalExecutor } from '../../class/executors/local-executor.ts';
 import { type HandoutPlace, readHandout } from '../../class/intake/staff-files.ts';
-import { makeSpec } from '../../class/run/make-spec.ts';
 import { describeLeftOut } from '../../config/handout/list-tests.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
-import type { Config } from '../../config/schema.ts';
-import { findIsolation } from '../../execution/isolation.ts';
-import { usualJobs } from '../../execution/usual-jobs.ts';
 import { OWN_COURSE } from '../../labs/courses/registry.ts';
 import { noteYear } from '../../plan/note-year.ts';
 import { machineWithClock, openConfig } from '../../plan/open-config.ts';
 import type { ConfigOptions } from '../../plan/options.ts';
 import { parseCount } from '../../plan/parse-count.ts';
-import { liesIn } from '../../plan/scenarios/origins.ts';
 import { gradedPart } from '../../report/graded-part.ts';
 import { findSubmission } from '../../submission/find-submission.ts';
 import { wantedMachine } from '../../submission/go/go-test/machines.ts';
@@ -40,53 +32,16 @@ import { isHidden, partOf } from '../../testkit/lab-test/lab-test.ts';
 import type { MachineName, Original } from '../../testkit/lab-test/original.ts';
 import type { Presets } from '../../testkit/lab-test/policy.ts';
 import { sumPoints } from '../../verdict/points.ts';
+import { findSolutions } from '../grade/find-solutions.ts';
 import { checkHandoutOptions } from '../grade/take-handout.ts';
 import { describeHandout } from '../grade/try-before-class.ts';
-import { solutionPath, trySolution } from '../grade/try-solution.ts';
+import { tryLocally } from '../grade/try-locally.ts';
 import { packTool } from '../pack-tool.ts';
 import { type AutograderSettings, autograderSettings } from './autograder-settings.ts';
+import { carryScenarios } from './carry-scenarios.ts';
 import { describeMachine, type GradingSystem, likelyMachine } from './describe-machine.ts';
 import { describeTimeout, limitWarnings, PLATFORMS, sizeWarnings, timeoutSOf } from './platform-limits.ts';
-
-interface CarriedScenarios {
-  /** By their paths from the autograder's config. */
-  files: Map<string, Buffer>;
-  /** The keys that this config needs for them. */
-  keys: Pick<Config, 'scenarios' | 'labs' | 'hidden'>;
-}
-
-/** The scenarios and hidden tests of some parts, and every `lab.ts`, with their imports and stubs. Undefined if the config names none. */
-function carryScenarios(
-  { scenarioFiles, course }: LoadedConfig,
-  parts: readonly string[],
-): CarriedScenarios | undefined {
-  if (scenarioFiles === undefined) return undefined;
-  // The config may name the parts and rules of any of its labs.
-  const labs = uniqueBy(
-    scenarioFiles.filter(({ labFolder }) => labFolder),
-    ({ lab }) => lab,
-  );
-  const needed = scenarioFiles.filter(
-    (file) =>
-      labs.includes(file) ||
-      course.tests.some(({ id, scenario }) => scenario?.script === file.script && parts.includes(partOf(id))),
-  );
-  const inputs = needed.flatMap((file) => file.inputs);
-  let top = dirname(inputs[0] ?? '');
-  while (top !== dirname(top) && !inputs.every((input) => liesIn(top, input))) top = dirname(top);
-  const placeOf = (path: string): string => `scenarios/${relative(top, path).replaceAll(sep, '/')}`;
-  const hidden = needed.flatMap(({ scenarios }) => scenarios.flatMap(({ name, isHidden }) => (isHidden ? name : [])));
-  return {
-    files: new Map(inputs.map((path) => [placeOf(path), readFileSync(path)])),
-    keys: {
-      labs: labs.length === 0 ? undefined : labs.map(({ path }) => posix.dirname(placeOf(path))),
-      scenarios: needed
-        .filter(({ labFolder }) => !labFolder)
-        .map(({ path, scenarios }) => ({ file: placeOf(path), points: scenarios[0]?.points ?? 0 })),
-      hidden: hidden.length === 0 ? undefined : hidden,
-    },
-  };
-}
+import { withoutHiddenTests } from './without-hidden-tests.ts';
 
 /** The staff's own Node may no longer get security fixes. Ours is that of `tests/node-24`, and gives the same runs. */
 const MAINTAINED_NODE = '24.21.0';
@@ -120,11 +75,7 @@ async function exportClassroom50(parts: readonly string[], options: AutograderOp
   printNotes('warning', sizeWarnings('classroom50', files));
   if (contents.handout !== undefined)
     printNotes('warning', [
-      'the job runs in the student’s repository, so students can get at every file of the handout: export one without hidden tests and without your solution',
-    ]);
-  if (contents.scenarios?.size)
-    printNotes('warning', [
-      'the job runs in the student’s repository, so students can read your scenarios, even hidden ones',
+      'the job runs in the student’s repository, so students can get at every file of the handout: export one without your solution',
     ]);
   console.log(`Wrote ${options.out}. Copy it to CLASSROOM/autograders/ASSIGNMENT of the classroom's repository.`);
 }
@@ -144,16 +95,22 @@ async function autograderParts(
   names: readonly string[],
   options: AutograderOptions,
 ): Promise<AutograderParts> {
-  const { config: path, course, handout, studentFiles, realClock } = options;
+  const { config: path, course, handout, studentFiles, realClock, solution } = options;
   const machine = machineWithClock(options.machine, realClock);
   const courseOf = () => findSubmission(process.cwd(), { labs: LAB_ENTRIES }).courseId;
-  const request = { path, skipsOurs: true, course, courseOf, handout, studentFiles, machine, realClock };
-  const settings = autograderSettings(names, request);
+  const request = { path, skipsOurs: true, course, courseOf, handout, studentFiles, machine, realClock, solution };
+  const whole = autograderSettings(names, request);
+  // Its job runs in the student's repository.
+  const settings = system === 'classroom50' ? withoutHiddenTests(whole) : whole;
   const { config, assignment, parts, runs, written } = settings;
   const minutes =
     options.timeout === undefined ? PLATFORMS[system].minutes : parseCount('--timeout', options.timeout, MINUTES_MAX);
-  const solution = solutionPath(options.solution, config);
-  checkHandoutOptions(solution === undefined ? [] : [solution], options, config);
+  const solutions = findSolutions(solution, config);
+  checkHandoutOptions(
+    solutions.map(({ path }) => path),
+    options,
+    config,
+  );
   printNotes('warning', config.warnings);
   noteYear(parts, config);
   const planned = config.handout?.originals.filter(({ id }) => parts.includes(partOf(id)));
@@ -166,14 +123,11 @@ async function autograderParts(
   const allowsWeakerSandbox = options.allowWeakerSandbox === true && planned !== undefined;
   const choice = { system, machine: named ?? written.machine, allowsWeakerSandbox };
   const aboutMachine = planned && describeMachine(choice, planned);
-  const trial =
-    solution === undefined
-      ? undefined
-      : await tryInAutograder(
-          solution,
-          settings,
-          planned ? openConfig({ ...request, choice: { assignment }, machine: likelyMachine(choice) }) : config,
-        );
+  const onItsMachine =
+    planned && solutions.length > 0
+      ? openConfig({ ...request, choice: { assignment }, machine: likelyMachine(choice) })
+      : config;
+  const trial = await tryLocally(solutions, parts, onItsMachine);
   const files =
     config.handout && planned
       ? await handoutFiles(settings, config.handout, planned, { machine: named, isSolution: trial?.isHandoutSolved })
@@ -193,7 +147,7 @@ async function autograderParts(
     ...files,
     parts,
     allowsWeakerSandbox,
-    tool: packTool({ isForGradedCourse: true }),
+    tool: packTool({ isForGradedCourse: true, isForClass: true }),
     nodeVersion: MAINTAINED_NODE,
     goVersion: pinnedGo(),
   };
@@ -301,42 +255,4 @@ function write(folder: string, files: readonly AutograderFile[]): void {
       },
     );
   }
-}
-
-/**
- * Runs the staff's solution as an autograder will run a submission. The code is trusted, so it needs no complete sandbox.
- *
- * @param config with the machine of the autograder.
- */
-function tryInAutograder(
-  path: string,
-  { parts, runs }: AutograderSettings,
-  config: LoadedConfig,
-): ReturnType<typeof trySolution> {
-  // An autograder has neither held-out seeds nor a late policy.
-  const grade = {
-    ...config.grade,
-    heldOutSeeds: 0,
-    rule: { kind: 'all' },
-    latePolicy: undefined,
-    partCpuS: undefined,
-    limits: runs.limits,
-    seeds: runs.usualSeeds === undefined ? runs.seeds : undefined,
-  } as const;
-  const spec = makeSpec({ config: { ...config, grade }, parts, host: 'process', secret: undefined });
-  const { isolation, missing } = findIsolation({ limits: spec.limits, isStrict: false });
-  return trySolution(path, {
-    spec,
-    config,
-    handout: config.handout && readHandout(config.handout),
-    triesHandout: true,
-    sandbox: isolation.sandbox,
-    executorIn: (codeFolder) =>
-      new LocalExecutor({
-        spec,
-        folderOf: (digest) => join(codeFolder, digest),
-        jobs: usualJobs(),
-        isolation: missing.length === 0 ? isolation : undefined,
-      }),
-  });
 }

@@ -19,6 +19,7 @@ import { requireIsolation } from '../../execution/isolation.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
 import { parseJobs } from '../../plan/parse-count.ts';
 import type { Term } from './conclude-run.ts';
+import type { Solution } from './find-solutions.ts';
 import type { ClassOptions } from './grade-options.ts';
 
 /** Where the tests of a class run. */
@@ -81,8 +82,8 @@ export interface GradePlan extends Remarks {
   timings: Timings;
   /** True if the handout's tests are first built with its own code. */
   triesHandout: boolean;
-  /** The staff's solution, which has to pass first, unless it has this digest. */
-  solution: { path: string; passedDigest?: string | undefined } | undefined;
+  /** The staff's solutions, which have to pass first, unless they have the digest that has passed before. */
+  trial: { solutions: readonly Solution[]; passedDigest?: string | undefined };
   secret: CourseSecret | undefined;
   isAnonymous: boolean;
   /** Notes that apply only if no submission is in Go. */

@@ -10,25 +10,26 @@ import { findStudent } from '../../class/people/find-student.ts';
 import { requireOneAssignment } from '../../class/people/people-in-table.ts';
 import { type Roster, readRoster } from '../../class/people/roster.ts';
 import { findSecret } from '../../class/record/course-secret.ts';
-import { courseOfSpec, type GradeSpec, type LatePolicy } from '../../class/record/grade-spec.ts';
+import { courseOfSpec, type GradeSpec, type LatePolicy, testOfSpec } from '../../class/record/grade-spec.ts';
 import type { ClassEntry } from '../../class/record/journal-record.ts';
 import { classIn, resultsIn } from '../../class/run/graded-class.ts';
 import { limitNotes } from '../../class/run/make-spec.ts';
 import { RunFolder } from '../../class/run/run-folder.ts';
 import { parseShard } from '../../class/run/shard.ts';
 import { NO_TIMINGS, readTimings } from '../../class/run/timings.ts';
+import { testsWithPoints } from '../../class/trials/solution-trial.ts';
 import { assignmentsOf } from '../../config/assignments.ts';
 import { describeLeftOut } from '../../config/handout/list-tests.ts';
 import { COURSES, findCourse } from '../../labs/courses/registry.ts';
 import { yearNotes } from '../../plan/note-year.ts';
 import { checkMachine, keptMachine } from '../require-machine.ts';
+import { findSolutions, type Solution } from './find-solutions.ts';
 import type { Target } from './find-target.ts';
 import type { GradeOptions } from './grade-options.ts';
 import { type GradePlan, isolationFor, planWorkers, type Submissions } from './grade-plan.ts';
 import { continuedSpec, gradeSpecFor } from './grade-spec-for.ts';
 import { rulesNotes } from './rules-notes.ts';
 import { checkHandoutOptions } from './take-handout.ts';
-import { solutionPath } from './try-solution.ts';
 
 /** Turns the options, the config and the stored run into the plan of `labs grade`. It reads no submission. */
 export function planGrade(paths: readonly string[], target: Target, options: GradeOptions): GradePlan {
@@ -62,8 +63,8 @@ export function planGrade(paths: readonly string[], target: Target, options: Gra
   const { sandbox } = isolationFor(spec, workers);
   const warnings = hasCode && workers.redis === undefined ? checkMachine(spec) : [];
   // A start that only corrects the run needs no solution.
-  const solutionAt = hasCode || options.solution !== undefined ? solutionPath(options.solution, config) : undefined;
-  if (solutionAt !== undefined) checkHandoutOptions([solutionAt], options, config);
+  const solutions = hasCode || options.solution !== undefined ? findSolutions(options.solution, config) : [];
+  for (const { path } of solutions) checkHandoutOptions([path], options, config);
   const continued = saved && (sealed ? { spec, notes: [] } : continuedSpec(spec, settings, hasCode));
   // This refuses other settings, and another shard.
   if (continued !== undefined) RunFolder.prepare(target.path, continued.spec, { shard });
@@ -75,7 +76,7 @@ export function planGrade(paths: readonly string[], target: Target, options: Gra
     const ofRun = saved?.spec ?? today.spec;
     const rulesFile = today.spec === saved?.spec ? join(saved.path, 'run.json') : config.path;
     const parts = ofRun.parts.map(({ id }) => id);
-    const needsSolution = saved === undefined && ofRun.handout !== undefined && solutionAt === undefined;
+    const needsSolution = saved === undefined && lacksSolution(ofRun, solutions);
     const notes = [
       ...(hasCode ? rulesNotes(ofRun, rulesFile) : []),
       ...(needsSolution ? ['--solution DIR would first check that your own solution passes these tests'] : []),
@@ -106,7 +107,7 @@ export function planGrade(paths: readonly string[], target: Target, options: Gra
     timings: options.timings === undefined ? NO_TIMINGS : readTimings(options.timings),
     // The trial may take a minute, and the error for a mistyped path should not wait for it.
     triesHandout: saved === undefined && paths.every(existsSync),
-    solution: solutionAt === undefined ? undefined : { path: solutionAt, passedDigest: stored?.solution?.digest },
+    trial: { solutions, passedDigest: stored?.solution?.digest },
     secret,
     isAnonymous,
     notes: [...ofTables, ...(sealed ? [] : ofWorkers)],
@@ -114,6 +115,15 @@ export function planGrade(paths: readonly string[], target: Target, options: Gra
     warnings,
     reporter: options.reporter,
   };
+}
+
+/** Tells whether the staff have written a graded test that no solution will try. */
+function lacksSolution(spec: GradeSpec, solutions: readonly Solution[]): boolean {
+  return testsWithPoints(spec).some(
+    (id) =>
+      ['original', 'declared'].includes(testOfSpec(spec, id).kind) &&
+      !solutions.some(({ testIds }) => testIds?.includes(id) ?? true),
+  );
 }
 
 /** Says if the students' handouts have changed the course that was assumed, or differ from the run's. */

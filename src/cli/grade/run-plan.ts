@@ -32,7 +32,7 @@ import { GradeProgress, INTERRUPTED } from './grade-progress.ts';
 import { readClass } from './read-class.ts';
 import { takeHandout } from './take-handout.ts';
 import { tryBeforeClass } from './try-before-class.ts';
-import { trySolution } from './try-solution.ts';
+import { trySolutions } from './try-solution.ts';
 
 /** How the run of a plan has ended. */
 export interface RunEnd extends Pick<ClassToGrade, 'lastWarnings'> {
@@ -87,17 +87,16 @@ async function runClass(plan: GradePlan, toGrade: ClassToGrade): Promise<RunEnd>
 
 /** Tries the staff's solution. Undefined if there is none, or it has passed before. */
 async function passedSolution(
-  { solution, config, workers, out }: GradePlan,
+  { trial: { solutions, passedDigest }, config, workers, out }: GradePlan,
   { spec, handout, goVersion }: ClassToGrade,
 ): Promise<SolutionRecord | undefined> {
-  if (solution === undefined) return undefined;
-  const trial = await trySolution(solution.path, {
+  const trial = await trySolutions(solutions, {
     spec,
     config,
     handout,
     sandbox: isolationFor(spec, workers).sandbox,
     executorIn: (codeFolder) => executorFor({ spec, path: out.path, codeFolder, isTrial: true }, workers, goVersion),
-    passedDigest: solution.passedDigest,
+    passedDigest,
   });
   return trial?.record;
 }

@@ -1,5 +1,4 @@
-import { existsSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { filesBelow } from '../../base/files-below.ts';
 import { matchesGlobs } from '../../base/globs.ts';
@@ -11,13 +10,19 @@ import { keepHandout, type StaffFiles } from '../../class/intake/staff-files.ts'
 import { takeFiles } from '../../class/intake/take-files.ts';
 import { takePackages } from '../../class/intake/take-packages.ts';
 import { courseOfSpec, type GradeSpec } from '../../class/record/grade-spec.ts';
+import type { SolutionRecord } from '../../class/record/journal-record.ts';
+import type { Code } from '../../class/record/units.ts';
+import { PassedTests } from '../../class/trials/passed-tests.ts';
 import { solutionError } from '../../class/trials/solution-error.ts';
-import { passesAll, runSolution, type SolutionTrial, solutionUnits } from '../../class/trials/solution-trial.ts';
+import { passesAll, runSolution, solutionUnits, testsWithPoints } from '../../class/trials/solution-trial.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { entriesOf } from '../../labs/courses/course.ts';
+import { allowsCache } from '../../plan/allows-cache.ts';
 import type { Sandbox } from '../../sandbox/sandbox.ts';
 import { PrivateFolder } from '../../submission/private-folder.ts';
+import { packCoursePackages } from '../../submission/typescript/course-packages.ts';
 import { terminalSpinner } from '../spinner.ts';
+import type { Solution } from './find-solutions.ts';
 import { GradeProgress, INTERRUPTED } from './grade-progress.ts';
 
 interface TrialSetting {
@@ -30,38 +35,63 @@ interface TrialSetting {
   executorIn(codeFolder: string): Promise<Executor> | Executor;
   /** True to find out whether the handout's own code is another solution. */
   triesHandout?: boolean;
-  /** The digest of a solution that has passed these tests before. */
+  /** The digest in the record of an earlier trial with these tests. */
   passedDigest?: string | undefined;
 }
 
-type Trial = SolutionTrial & { isHandoutSolved: boolean };
+export interface Trial {
+  record: SolutionRecord;
+  /** The time of the runs that each student has too, one after the other. */
+  gradingMs: number;
+  /** True if the handout has the same files as the solution, or passes too. */
+  isHandoutSolved: boolean;
+}
 
-/** The path of the staff's solution; undefined if none is named. @throws LabsError if it does not exist. */
-export function solutionPath(option: string | undefined, { solution, path = '' }: LoadedConfig): string | undefined {
-  const named = option ?? (solution && resolve(dirname(path), solution));
-  if (named === undefined || existsSync(named)) return named;
-  throw new LabsError('no-solution', `the solution ${shownPath(resolve(named))} does not exist`, {
-    hint: `${option === undefined ? '"solution" in the config' : '--solution'} expects a folder or an archive, like a submission`,
-  });
+/** A solution as it has been read, with the tests that it has to pass. */
+interface TakenSolution {
+  code: Code;
+  testIds: string[];
+  /** True if it has just the files of the handout. */
+  isHandout: boolean;
 }
 
 /**
- * Runs the staff's solution under the conditions that will grade. No copy of it is kept.
+ * Runs the staff's solutions under the conditions that will grade. No copy of them is kept.
  *
- * @returns undefined if it has passed before. `isHandoutSolved`: the handout has the same files, or passes too.
- * @throws LabsError unless it passes every test that has points.
+ * @returns undefined if none is meant for these tests, or if they have the digest that has passed before.
+ * @throws LabsError unless each passes all of its tests that have points.
  */
-export async function trySolution(path: string, setting: TrialSetting): Promise<Trial | undefined> {
+export async function trySolutions(solutions: readonly Solution[], setting: TrialSetting): Promise<Trial | undefined> {
+  const all = testsWithPoints(setting.spec);
+  const needed = solutions
+    .map(({ path, testIds = all }) => ({ path, testIds: all.filter((id) => testIds.includes(id)) }))
+    .filter(({ testIds }) => testIds.length > 0);
+  if (needed.length === 0) return undefined;
   const folder = new PrivateFolder('labs-solution-');
   try {
-    return await tryIn(folder.path, path, setting);
+    const taken: TakenSolution[] = [];
+    for (const { path, testIds } of needed)
+      taken.push({ ...(await takeSolution(path, folder.path, setting)), testIds });
+    const digest = taken.map(({ code }) => code.digest).join(' ');
+    if (digest === setting.passedDigest) return undefined;
+    const trials: Trial[] = [];
+    for (const solution of taken) trials.push(await trySolution(solution, folder.path, setting));
+    const budgetsMs = Object.fromEntries(trials.flatMap(({ record }) => Object.entries(record.budgetsMs)));
+    return {
+      record: { type: 'solution', digest, budgetsMs },
+      gradingMs: sum(trials.map(({ gradingMs }) => gradingMs)),
+      isHandoutSolved: trials.some(({ isHandoutSolved }) => isHandoutSolved),
+    };
   } finally {
     folder.remove();
   }
 }
 
-async function tryIn(codeFolder: string, path: string, setting: TrialSetting): Promise<Trial | undefined> {
-  const { spec, handout, sandbox } = setting;
+async function takeSolution(
+  path: string,
+  codeFolder: string,
+  { spec, handout, sandbox }: TrialSetting,
+): Promise<Omit<TakenSolution, 'testIds'>> {
   const taken = await takeFiles(
     submissionAt(path),
     { entries: spec.entries, labs: entriesOf(courseOfSpec(spec)), codeFolder, sandbox, layout: handout?.layout },
@@ -73,32 +103,54 @@ async function tryIn(codeFolder: string, path: string, setting: TrialSetting): P
     });
   }
   const { digest } = taken;
-  if (digest === setting.passedDigest) return undefined;
-  if (handout !== undefined) keepHandout(handout, codeFolder);
-  takePackages(setting.config, codeFolder, { keepsResults: false });
   const folder = resolve(codeFolder, digest);
-  const code = { digest, slowness: lookInFolder(folder, {}, ({ slowness }) => slowness) ?? 1 };
-  const units = Object.values(solutionUnits(spec, code)).flat().length;
+  const addsFiles = filesBelow(folder).some(
+    (file) => !handout?.files.has(file) && matchesGlobs(handout?.layout.studentFiles ?? [], file),
+  );
+  return {
+    code: { digest, slowness: lookInFolder(folder, {}, ({ slowness }) => slowness) ?? 1 },
+    isHandout: taken.changedFiles?.length === 0 && !addsFiles,
+  };
+}
+
+async function trySolution(solution: TakenSolution, codeFolder: string, setting: TrialSetting): Promise<Trial> {
+  const { spec, config, handout } = setting;
+  const { code, testIds, isHandout } = solution;
+  const packages = config.packages === undefined ? undefined : packCoursePackages(config.packages);
+  const passed = allowsCache({}) ? new PassedTests(spec, code, packages) : undefined;
+  const earlierMs = testIds.map((id) => passed?.gradingMs(id));
+  const due = testIds.filter((_, place) => earlierMs[place] === undefined);
+  if (due.length === 0) {
+    const record: SolutionRecord = { type: 'solution', digest: code.digest, budgetsMs: {} };
+    return { record, gradingMs: sum(earlierMs), isHandoutSolved: isHandout };
+  }
+  if (handout !== undefined) keepHandout(handout, codeFolder);
+  takePackages(config, codeFolder, { keepsResults: false });
+  const units = Object.values(solutionUnits(spec, code, due)).flat().length;
   const executor = await setting.executorIn(codeFolder);
   console.error(`trying your solution: ${units} ${units === 1 ? 'run' : 'runs'}`);
   const progress = new GradeProgress({ units, settled: 0 }, await terminalSpinner());
   try {
     const onResult = (settled: number) => progress.onResult(settled);
-    const trial = await untilInterrupted(runSolution(code, { spec, executor, onResult }));
-    if (trial.failures.length > 0) throw solutionError(trial.failures, setting);
-    const addsFiles = filesBelow(folder).some(
-      (file) => !handout?.files.has(file) && matchesGlobs(handout?.layout.studentFiles ?? [], file),
+    const { failures, record, gradingMs } = await untilInterrupted(
+      runSolution(code, due, { spec, executor, onResult }),
     );
-    const isSame = taken.changedFiles?.length === 0 && !addsFiles;
-    const other = setting.triesHandout && !isSame ? handout : undefined;
+    if (failures.length > 0) throw solutionError(failures, setting);
+    for (const [id, ms] of gradingMs) passed?.add(id, ms);
+    const other = setting.triesHandout && !isHandout ? handout : undefined;
     return {
-      ...trial,
-      isHandoutSolved: other ? await passesAll({ ...code, digest: other.digest }, { spec, executor }) : isSame,
+      record,
+      gradingMs: sum([...earlierMs, ...gradingMs.values()]),
+      isHandoutSolved: other ? await passesAll({ ...code, digest: other.digest }, { spec, executor }) : isHandout,
     };
   } finally {
     progress.finish();
     await executor.close();
   }
+}
+
+function sum(times: readonly (number | undefined)[]): number {
+  return times.reduce<number>((total, ms) => total + (ms ?? 0), 0);
 }
 
 /** Turns Ctrl-C into an error, so that the executor can take the solution back from its queue. */

@@ -11,6 +11,7 @@ interface Options {
   exampleClass?: boolean;
   exampleLab?: boolean;
   lab?: string[];
+  config?: string;
 }
 
 const OTHER_KINDS = ['course', 'go', 'vscode', 'ci', 'exampleClass'];
@@ -43,18 +44,18 @@ export function initCommand(): Command {
       ).conflicts([...OTHER_KINDS, 'lab']),
     )
     .addOption(
-      new Option('--lab <folder...>', 'for staff: create the students’ workspace for labs of your own').conflicts(
-        OTHER_KINDS,
-      ),
-    );
-  noteIdleOptions<Options>(command, ({ vscode = false, ci }) =>
-    ci
+      new Option('--lab <folder...>', 'for staff: create the students’ workspace for your labs').conflicts(OTHER_KINDS),
+    )
+    .option('--config <file>', 'with --lab: your config, if it is not the nearest one');
+  noteIdleOptions<Options>(command, ({ vscode = false, ci, lab }) => ({
+    ...allIdle(['config'], lab === undefined && '--config is only for --lab'),
+    ...(ci
       ? { go: '--ci writes the same workflow for every language' }
       : allIdle(
           ['go', 'course'],
           vscode && '--vscode writes only settings; for a workspace, run this command without --vscode',
-        ),
-  );
+        )),
+  }));
   return command.action(async (folder: string | undefined, options: Options) => {
     if (folder === undefined) {
       throw new LabsError('bad-option', 'labs init needs a folder', {
@@ -68,12 +69,12 @@ export function initCommand(): Command {
 /** Returns the text for the user. */
 async function write(
   folder: string,
-  { go, course, vscode, ci, exampleClass, exampleLab, lab }: Options,
+  { go, course, vscode, ci, exampleClass, exampleLab, lab, config }: Options,
 ): Promise<string> {
   if (ci) return (await import('./write-workflow.ts')).writeWorkflow(folder, course);
   if (vscode) return (await import('./write-vscode-settings.ts')).writeVscodeSettings(folder);
   if (exampleClass) return (await import('./write-examples.ts')).writeExampleClass(folder);
   if (exampleLab) return (await import('./write-examples.ts')).writeExampleLab(folder);
-  if (lab) return (await import('./write-lab-workspace.ts')).writeLabWorkspace(folder, lab);
+  if (lab) return (await import('./write-lab-workspace.ts')).writeLabWorkspace(folder, lab, config);
   return (await import('./run-init.ts')).runInit(folder, { isGo: go === true, course });
 }

@@ -25,9 +25,9 @@ export function copyTemplate(name: string, folder: string): void {
  * Adds a copy of this `labs`, on which the workspace's package.json depends. An address would not do: a runner of GitHub
  * reaches neither a clone on this disk nor a private repository, and the package is in no registry.
  */
-export function addTool(folder: string): void {
+export function addTool(folder: string, { isForClass = false } = {}): void {
   mkdirSync(join(folder, '.labs'));
-  writeFileSync(join(folder, '.labs', 'labs.tgz'), packTool());
+  writeFileSync(join(folder, '.labs', 'labs.tgz'), packTool({ isForClass }));
 }
 
 /** With its code and a package.json, the folder of the types is also the package `labs`, which the student's own tests import. */
@@ -68,8 +68,9 @@ const { testsOf, run } = await openLabs(import.meta.url);
 
 /** Writes the file with which Vitest runs the labs. Each part has a line, because editors find suites without running the file. */
 export function writeTestFile(workspace: string, { parts }: Course): void {
+  const escaped = (text: string): string => text.replaceAll(/['\\]/g, '\\$&');
   const suites = parts.map(
-    ({ id, title }) => `describe('${id} ${title}', () => test.for(testsOf('${id}'))('%s', run));\n`,
+    ({ id, title }) => `describe('${id} ${escaped(title)}', () => test.for(testsOf('${id}'))('%s', run));\n`,
   );
   writeFileSync(join(workspace, 'labs.test.ts'), `${TEST_FILE_START}\n${suites.join('')}`);
 }

@@ -1,6 +1,7 @@
-import { cpSync } from 'node:fs';
+import { cpSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { known } from '../../base/assert.ts';
+import { LabsError } from '../../base/errors.ts';
 import { makeEmptyFolder } from '../../base/make-folder.ts';
 import { packagePath } from '../../base/package-path.ts';
 import { shellWord } from '../../base/shell-word.ts';
@@ -11,6 +12,11 @@ import { addLabTypes } from './workspace-files.ts';
 
 /** Writes a lecturer's lab with three submissions, and returns the next steps. @throws LabsError unless the folder is empty. */
 export function writeExampleLab(folder: string): string {
+  if (!existsSync(packagePath('templates', 'lab', 'pb', 'solution'))) {
+    throw new LabsError('bad-option', 'this copy of labs was made for students, and lacks the example lab', {
+      hint: 'use an archive from `npm pack` or `npm run pack:graded`',
+    });
+  }
   makeEmptyFolder(folder);
   cpSync(packagePath('templates', 'lab'), folder, { recursive: true });
   addLabTypes(folder);

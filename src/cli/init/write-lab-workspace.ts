@@ -5,11 +5,16 @@ import { LabsError } from '../../base/errors.ts';
 import { filesBelow } from '../../base/files-below.ts';
 import { packagePath } from '../../base/package-path.ts';
 import { realPath, shownPath } from '../../base/paths.ts';
+import { printNotes } from '../../base/print-notes.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import { temporaryFolder } from '../../base/temporary-folder.ts';
 import { CONFIG_NAME } from '../../config/config-name.ts';
+import { testsOf } from '../../labs/courses/course.ts';
+import { SOLVED_MARK, solvedMark } from '../../plan/scenarios/solved-mark.ts';
 import { openWorkspace } from '../../plan/workspace.ts';
 import { labsCommand } from '../labs-command.ts';
+import { checkBeforeHandout } from './check-before-handout.ts';
+import { picturesOf } from './pictures-of.ts';
 import { placeWorkspace, requireRoom } from './place-workspace.ts';
 import { addLabTypes, addTool, copyTemplate, writeTestFile } from './workspace-files.ts';
 
@@ -32,9 +37,14 @@ const WITH_TYPES: Plugin = {
 /**
  * Writes a student's workspace for a lecturer's labs, and returns the next steps.
  *
- * @throws LabsError if the folder has code already, or if a lab is incomplete or needs a file that is for the staff.
+ * @param configPath the staff's config; absent: the nearest one that names a lab.
+ * @throws LabsError if the folder has code already, or if a lab is incomplete, would reveal a secret, or fails its solution.
  */
-export async function writeLabWorkspace(folder: string, labFolders: readonly string[]): Promise<string> {
+export async function writeLabWorkspace(
+  folder: string,
+  labFolders: readonly string[],
+  configPath?: string,
+): Promise<string> {
   requireRoom(folder);
   const draft = temporaryFolder('labs-init-');
   const writeConfig = (keys: object): void =>
@@ -43,17 +53,21 @@ export async function writeLabWorkspace(folder: string, labFolders: readonly str
   for (const name of readdirSync(draft)) if (name.endsWith('.ts')) rmSync(join(draft, name));
   const labs: string[] = [];
   for (const lab of labFolders) labs.push(await addLab(draft, lab));
+  for (const lab of labFolders.map(realPath)) {
+    const mark = solvedMark(await checkBeforeHandout(lab, configPath));
+    if (mark !== undefined) writeFileSync(join(draft, basename(lab), SOLVED_MARK), mark);
+  }
   writeConfig({ labs });
   // This also shows that the labs load without the staff's files.
   const { course } = openWorkspace({ cwd: draft }).config;
-  const first = course.parts[0]?.id ?? '';
+  const first = (course.parts.find(({ id }) => testsOf(course, id).length > 0) ?? course.parts[0])?.id ?? '';
   writeConfig({ labs, ci: { parts: [first] } });
   const pages = labs.map((name) => `[${name}/instructions.md](${name}/instructions.md)`).join(', ');
   const readme = readFileSync(packagePath('templates', 'lab-workspace.md'), 'utf8');
   writeFileSync(join(draft, 'README.md'), readme.replace('{{pages}}', pages).replaceAll('{{part}}', first));
   writeTestFile(draft, course);
   addLabTypes(draft);
-  addTool(draft);
+  addTool(draft, { isForClass: true });
   const kept = placeWorkspace(draft, folder);
   const contents = 'instructions, stubs, the public tests, types, config and a CI workflow';
   const steps = [`  cd ${shellWord(folder)}`, `  ${labsCommand(folder)} test ${first}`];
@@ -70,16 +84,33 @@ async function addLab(draft: string, given: string): Promise<string> {
   }
   const lab = realPath(given);
   const top = dirname(lab);
-  for (const path of [...(await filesOf(lab)), join(lab, 'instructions.md')]) {
+  const copy = (path: string, { need, hint }: { need: string; hint: string }): void => {
     const name = relative(top, path).replaceAll(sep, '/');
-    if (FOR_STAFF.test(name) || name.startsWith('../')) {
-      const reason = FOR_STAFF.test(name) ? 'students must not get' : `lies outside of ${top}`;
-      throw new LabsError('bad-option', `${join(given, 'lab.ts')} imports ${shownPath(path)}, which ${reason}`, {
-        hint: 'students get lab.ts with all of its imports: move what it needs into a file beside it',
-      });
+    // A link may have a harmless name.
+    const isForStaff = [name, relative(top, realPath(path)).replaceAll(sep, '/')].some((each) => FOR_STAFF.test(each));
+    if (isForStaff || name.startsWith('../')) {
+      const reason = isForStaff ? 'students must not get' : `lies outside of ${top}`;
+      throw new LabsError('bad-option', `${need} ${shownPath(path)}, which ${reason}`, { hint });
     }
     cpSync(path, join(draft, name), { dereference: true });
-  }
+  };
+  const ofImports = {
+    need: `${join(given, 'lab.ts')} imports`,
+    hint: 'students get lab.ts with all of its imports: move what it needs into a file beside it',
+  };
+  for (const path of await filesOf(lab)) copy(path, ofImports);
+  const ofPage = {
+    need: `${join(given, 'instructions.md')} needs`,
+    hint: 'students get the instructions with their pictures: keep these in the lab’s folder, apart from the solution',
+  };
+  const page = join(lab, 'instructions.md');
+  const pictures = picturesOf(page);
+  for (const path of [page, ...pictures.filter(existsSync)]) copy(path, ofPage);
+  const lost = pictures.filter((path) => !existsSync(path));
+  printNotes(
+    'warning',
+    lost.map((path) => `${ofPage.need} ${shownPath(path)}, but there is no such file`),
+  );
   // The second copy tells `labs` which code is still a stub.
   for (const name of filesBelow(join(lab, 'stubs')))
     for (const to of [draft, join(draft, basename(lab), 'stubs')]) cpSync(join(lab, 'stubs', name), join(to, name));

@@ -20,17 +20,18 @@ import { limitNotes, makeSpec } from '../../class/run/make-spec.ts';
 import { withNames } from '../../class/run/private-names.ts';
 import { RunFolder } from '../../class/run/run-folder.ts';
 import { NO_TIMINGS } from '../../class/run/timings.ts';
+import { testsWithPoints } from '../../class/trials/solution-trial.ts';
 import type { Assignment } from '../../config/assignments.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { expandParts } from '../../config/names.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import { isDecided, VERDICTS } from '../../verdict/points.ts';
 import type { Term } from '../grade/conclude-run.ts';
+import { findSolutions, type Solution, solutionsOfLabs } from '../grade/find-solutions.ts';
 import { hostOf } from '../grade/grade-options.ts';
 import { type GradePlan, planWorkers } from '../grade/grade-plan.ts';
 import { goOfRun } from '../grade/read-class.ts';
 import { rulesNotes } from '../grade/rules-notes.ts';
-import { solutionPath } from '../grade/try-solution.ts';
 import { checkMachine } from '../require-machine.ts';
 import { isWholeRegrade } from './regrade-config.ts';
 import type { RegradeOptions } from './regrade-options.ts';
@@ -83,7 +84,10 @@ export function planRegrade(old: RunFolder, setting: Setting, options: RegradeOp
   const goVersion =
     (begun && goOfRun({ spec, out, workers }, begun, entries).goVersion) ??
     carried.find((record) => record.goVersion !== undefined)?.goVersion;
-  const solutionAt = isWhole || options.solution !== undefined ? solutionPath(options.solution, config) : undefined;
+  const solutions =
+    isWhole || options.solution !== undefined
+      ? findSolutions(options.solution, config)
+      : forNewTests(solutionsOfLabs(config), old.spec);
   const named = withNames(entries, old.path);
   const again = entries.filter(({ digest }) => openCode.has(digest)).length;
   const fate = term === undefined ? `${old.path} stays as it is` : `the new run will count as ${assignment?.id}`;
@@ -119,7 +123,7 @@ export function planRegrade(old: RunFolder, setting: Setting, options: RegradeOp
       keepsResults: !isWhole || (begun?.units.length ?? 0) > 0,
       spec,
       entries: named ?? entries,
-      handout: solutionAt === undefined ? undefined : config.handout && readHandout(config.handout),
+      handout: solutions.length === 0 ? undefined : config.handout && readHandout(config.handout),
       goVersion,
       carried,
       carriedSolution: !isWhole || specDigest(spec) === old.specDigest ? results.solution : undefined,
@@ -132,7 +136,7 @@ export function planRegrade(old: RunFolder, setting: Setting, options: RegradeOp
     workers,
     timings: NO_TIMINGS,
     triesHandout: isWhole && spec.handout !== undefined,
-    solution: solutionAt === undefined ? undefined : { path: solutionAt },
+    trial: { solutions },
     secret,
     isAnonymous: named !== undefined,
     notes,
@@ -227,4 +231,10 @@ function isInterrupted(path: string, origin: string): boolean {
   if (folder?.origin !== origin || existsSync(join(path, 'timings.json'))) return false;
   // The staff may have corrected the new run since, and the old run's students must not replace that.
   return folder.readJournal().records.filter(({ type }) => type === 'class').length <= 1;
+}
+
+/** A regrade that keeps results also keeps the run's own copy of its tests, so only further tests need a trial. */
+function forNewTests(solutions: readonly Solution[], old: GradeSpec): Solution[] {
+  const tried = testsWithPoints(old);
+  return solutions.map(({ path, testIds = [] }) => ({ path, testIds: testIds.filter((id) => !tried.includes(id)) }));
 }

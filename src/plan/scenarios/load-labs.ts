@@ -1,16 +1,18 @@
-import { existsSync, lstatSync } from 'node:fs';
+import { existsSync, lstatSync, readdirSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { realPath, shownPath } from '../../base/paths.ts';
 import { shownText } from '../../base/shown-text.ts';
 import type { LabsConfig, LoadedScenarios } from '../../config/load-config.ts';
 import { folderTree } from '../../submission/folder-tree.ts';
+import { orNothing } from '../../submission/or-nothing.ts';
 import { stubDigest } from '../../submission/typescript/locate.ts';
 import type { DeclaredScenario } from '../../testkit/lab-test/user-scenario.ts';
 import type { ScenarioOrigins } from '../options.ts';
 import { hides, homeOf, refuseImports } from './add-scenarios.ts';
 import { loadScenarioFiles } from './load-files.ts';
 import { confinementOf, liesIn, liesInAny } from './origins.ts';
+import { readSolvedMark, solvedDigests } from './solved-mark.ts';
 
 /** The entries of a lab's folder that neither students nor autograders get. */
 const STAFF_ONLY = ['solution', 'bugs.json'];
@@ -48,6 +50,8 @@ export function loadLabs(
     const paths = [main, hidden].filter(existsSync).map(realPath);
     const files = loadScenarioFiles(paths, showFrom, (path) => confinementOf({ path, isOwn }, origins, folders));
     const [first] = files;
+    const solutionFolder = solutionIn(labFolder);
+    const solved = [...readSolvedMark(labFolder), ...solvedDigests(config.savedFiles)];
     const stubs = stubsIn(join(labFolder, 'stubs'));
     const lab = first?.lab && {
       ...first.lab,
@@ -69,9 +73,16 @@ export function loadLabs(
           ...((file !== first || hides(config, config.hidden, file.path, each.name)) && { isHidden: true as const }),
         }));
       const inputs = [...file.inputs, ...stubs.map(({ path }) => path)];
-      return { ...file, lab, scenarios, inputs, isOwn, labFolder: realPath(labFolder) };
+      const isSolved = config.hasSolution || solutionFolder !== undefined || solved.includes(file.script.digest);
+      const script = { ...file.script, ...(isSolved && { isSolved }) };
+      return { ...file, script, lab, scenarios, inputs, isOwn, labFolder: realPath(labFolder), solutionFolder };
     });
   });
+}
+
+function solutionIn(labFolder: string): string | undefined {
+  const folder = join(labFolder, 'solution');
+  return orNothing(() => readdirSync(folder))?.some((name) => !name.startsWith('.')) ? realPath(folder) : undefined;
 }
 
 /** No link is followed. */

@@ -7,6 +7,7 @@ import { isOutside } from '../../base/paths.ts';
 import { quoteLine } from '../../testkit/lab-test/root-cause.ts';
 import type { ScenarioLine, ScenarioScript } from '../../testkit/lab-test/user-scenario.ts';
 import { instrument } from './instrument.ts';
+import { keyLinesIn } from './key-lines.ts';
 
 /** The paths of its lines are relative to the file's folder. */
 export interface BundledFile {
@@ -92,8 +93,9 @@ async function bundle(path: string, plugins: Plugin[]): Promise<BundledFile> {
   // The code would also depend on the bundler's version.
   const sources = map.sourcesContent.join('\0').replaceAll('\r', '');
   const digest = createHash('sha256').update(sources).digest('hex').slice(0, 8);
+  const keyLines = keyLinesIn(code);
   return {
-    script: { code: instrument(code), lines, digest },
+    script: { code: instrument(code), lines, digest, ...(keyLines && { keyLines }) },
     inputs: Object.keys(metafile.inputs).map((input) => resolve(dirname(path), input)),
   };
 }

@@ -3,6 +3,7 @@ import type { Rule } from '../../contract/contract.ts';
 import type { Random } from '../../sdk/lab.ts';
 import { goingOn } from '../../testkit/lab-test/checks.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import { lineOfKey } from '../../testkit/lab-test/user-scenario.ts';
 import { expectValue, jsonOf } from '../expect-value.ts';
 import { Mistake } from '../mistake.ts';
 import type { Driver } from '../play/driver.ts';
@@ -31,6 +32,12 @@ export interface Invariant {
   valuesRule: Rule;
 }
 
+/** A function of a lab's definition. */
+interface LabFunction {
+  keys: readonly string[];
+  code: unknown;
+}
+
 /** Calls the functions of a lab's definition in its realm. If one of them has a mistake, the run ends without a verdict. */
 export class LabCode {
   readonly #driver: Driver;
@@ -50,7 +57,7 @@ export class LabCode {
   }
 
   draw(random: Random, fresh: string): Input {
-    return this.#read(this.#definition.model?.draw, [random, fresh], (operation) => {
+    return this.#read({ keys: ['model', 'draw'], code: this.#definition.model?.draw }, [random, fresh], (operation) => {
       expectOperation(operation, this.#definition);
       return inputOf(operation);
     });
@@ -71,7 +78,12 @@ export class LabCode {
       if (typeof result === 'boolean')
         throw new Mistake(`the invariant of '${id}' returns ${result}`, 'check with assert.ok(), and return nothing');
     };
-    this.#read(this.#definition.rules?.[id]?.invariant, [given], read, onFailure);
+    this.#read(
+      { keys: ['rules', id, 'invariant'], code: this.#definition.rules?.[id]?.invariant },
+      [given],
+      read,
+      onFailure,
+    );
   }
 
   get #definition(): Definition {
@@ -81,30 +93,35 @@ export class LabCode {
   #step(state: string, { method, args }: Input): Outcome {
     const texts = [state, ...(JSON.parse(args) as unknown[]).map((each) => JSON.stringify(each))];
     const values = texts.map((text) => this.#driver.json(text));
-    return this.#read(this.#definition.model?.steps[method], values, (step) => {
-      const where = `model.steps.${method}`;
-      expectValue(step instanceof Object && 'state' in step, `{ state, result } from ${where}`, step);
-      const result = 'result' in step ? jsonOf(step.result, where) : undefined;
-      const outcome = { state: jsonOf(step.state, where), result };
-      if (this.#definition.model?.onlyAppends) this.#onlyAppends.expectStep(state, { method, args }, outcome);
-      return outcome;
-    });
+    return this.#read(
+      { keys: ['model', 'steps', method], code: this.#definition.model?.steps[method] },
+      values,
+      (step) => {
+        const where = `model.steps.${method}`;
+        expectValue(step instanceof Object && 'state' in step, `{ state, result } from ${where}`, step);
+        const result = 'result' in step ? jsonOf(step.result, where) : undefined;
+        const outcome = { state: jsonOf(step.state, where), result };
+        if (this.#definition.model?.onlyAppends) this.#onlyAppends.expectStep(state, { method, args }, outcome);
+        return outcome;
+      },
+    );
   }
 
   #read<Result>(
-    code: unknown,
+    { keys, code }: LabFunction,
     args: unknown[],
     read: (value: unknown) => Result,
     onFailure?: (complaint: Complaint) => Result,
   ): Result {
     const driver = this.#driver;
-    let line = driver.lab?.line;
+    let line = lineOfKey(driver.script, keys) ?? driver.lab?.line;
     try {
       const answer = driver.bridge.enter('evaluate', code, ...args);
       if (Array.isArray(answer)) return read(answer[0]);
       const complaint = checkedComplaint(answer as Complaint);
       line = complaint.line ?? line;
-      if (onFailure && (complaint.expected ?? complaint.absent) !== undefined) return onFailure(complaint);
+      if (onFailure && (complaint.expected !== undefined || (complaint.absent && driver.script.isSolved)))
+        return onFailure(complaint);
       throw new Mistake(complaint.message || 'it has ended', complaint.hint);
     } catch (error) {
       return driver.abort(error, line);

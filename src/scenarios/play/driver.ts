@@ -2,7 +2,7 @@ import { shownLine } from '../../base/shown-text.ts';
 import type { Rule } from '../../contract/contract.ts';
 import type { World } from '../../harness/world.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
-import type { ScenarioLine, UserScenario } from '../../testkit/lab-test/user-scenario.ts';
+import type { ScenarioLine, ScenarioScript, UserScenario } from '../../testkit/lab-test/user-scenario.ts';
 import { loopGuard, Mistake } from '../mistake.ts';
 import type { Complaint, FromStudent, OpenRealm } from '../protocol.ts';
 import { Bridge, type ScenarioPromise } from '../realms/bridge.ts';
@@ -154,6 +154,10 @@ export class Driver {
     return this.bridge.offer({}, { kind: 'json', text });
   }
 
+  get script(): ScenarioScript {
+    return this.#scenario.script;
+  }
+
   /** Offers values of a student's nodes. The realm follows what the script reads of them. */
   fromStudent(values: FromStudent): object {
     return this.bridge.offer({}, values);
@@ -192,7 +196,7 @@ export class Driver {
 
   #onComplaint({ message, hint, line, expected, actual = '', absent }: Complaint): void {
     if (this.overruling) this.end(this.overruling.error, this.overruling.line);
-    else if (absent && this.valuesRule) this.end(absentValue(this.valuesRule, absent), line);
+    else if (absent && this.valuesRule && this.script.isSolved) this.end(absentValue(this.valuesRule, absent), line);
     else if (expected === undefined) this.end(new Mistake(message, hint), line);
     else
       this.end(

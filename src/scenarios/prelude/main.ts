@@ -16,12 +16,21 @@ export interface Prelude {
 
 const { stringify } = JSON;
 
+const PURE = 'its answer must follow from its arguments; `draw` gets random numbers as its first argument';
+
 /** @param send the only object of the simulator in this realm. The script must never reach it. */
 export function createPrelude(send: (text: string) => string, script: () => void): Prelude {
   const awaits = new Awaits();
   const stubs = new Stubs(send, awaits);
   let complain: Services['complain'];
   let hasBegun = false;
+  /** Present while a function of a lab's definition runs. It keeps its mistake, so that `catch` cannot hide it. */
+  let evaluation: { mistake?: Mistake } | undefined;
+  const beforeImpureUse = (what: string): void => {
+    if (evaluation === undefined) return;
+    evaluation.mistake ??= new Mistake(`a model or an invariant uses ${what}`, PURE);
+    throw evaluation.mistake;
+  };
   const onThrown = (error: unknown): void => complain(awaits.complaintAbout(error));
   const conditions = new Conditions(onThrown);
 
@@ -33,7 +42,10 @@ export function createPrelude(send: (text: string) => string, script: () => void
         awaits.isOfLab = true;
         return services.defineLab(definition);
       };
-      installGlobals({ ...services, defineLab }, { hasBegun: () => hasBegun, nowMs: () => stubs.nowMs });
+      installGlobals(
+        { ...services, defineLab },
+        { hasBegun: () => hasBegun, nowMs: () => stubs.nowMs, beforeImpureUse },
+      );
       define(globalThis, DISCARD, (result: unknown) => hasBegun && awaits.onDiscarded(result));
       define(globalThis, CONDITION, (result: unknown) => awaits.asCondition(result));
       define(globalThis, USE, (value: unknown, name: string) => awaits.studentValues.onUse(value, name));
@@ -57,12 +69,16 @@ export function createPrelude(send: (text: string) => string, script: () => void
       return answer instanceof Promise ? Promise.resolve(answer) : Boolean(answer);
     },
     evaluate(code: (...args: unknown[]) => unknown, ...args: unknown[]) {
+      evaluation = {};
       try {
         const value = code(...args);
+        if (evaluation.mistake) throw evaluation.mistake;
         if (value instanceof Promise) throw new Mistake('an invariant or a model waits', 'remove `async`');
         return [value];
       } catch (error) {
-        return awaits.complaintAbout(error, { isOutsideOfBody: true });
+        return awaits.complaintAbout(evaluation.mistake ?? error, { isOutsideOfBody: true });
+      } finally {
+        evaluation = undefined;
       }
     },
     check: (condition: Condition) => conditions.check(condition),

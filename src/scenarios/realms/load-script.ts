@@ -1,5 +1,10 @@
 import { shownText } from '../../base/shown-text.ts';
-import type { DeclaredLab, ScenarioLine, ScenarioScript } from '../../testkit/lab-test/user-scenario.ts';
+import {
+  type DeclaredLab,
+  lineOfKey,
+  type ScenarioLine,
+  type ScenarioScript,
+} from '../../testkit/lab-test/user-scenario.ts';
 import { type Declaration, declarationOf } from '../declaration.ts';
 import { Mistake } from '../mistake.ts';
 import { addedTests, type Definition, declaredLab } from '../own-lab/definition.ts';
@@ -36,10 +41,21 @@ export function loadScript(
     if (loaded.lab) throw new Mistake('scenario() is called beside a lab', 'add a test to the lab with its test()');
     add(declarationOf(name, rest));
   });
+  /** The realm would blame the line of the call. */
+  const declare = (definition: Definition): DeclaredLab => {
+    try {
+      return declaredLab(definition);
+    } catch (error) {
+      if (!(error instanceof Mistake)) throw error;
+      const { message, hint, keys } = error;
+      complain(checkedComplaint({ message, hint, line: lineOfKey(script, keys) ?? bridge.line }));
+      throw error;
+    }
+  };
   const defineLab = atTopLevel('defineLab()', (definition: Definition) => {
     if (loaded.lab || loaded.scenarios.length > 0)
       throw new Mistake('defineLab() is called after a scenario or another lab', 'give each lab a folder of its own');
-    const lab = declaredLab(definition);
+    const lab = declare(definition);
     loaded.lab = { definition, declared: lab, line: bridge.line };
     const test = atTopLevel('test()', (name: string, ...rest: unknown[]) => {
       const declaration = declarationOf(name, rest, lab);

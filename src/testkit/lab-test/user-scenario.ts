@@ -14,6 +14,20 @@ export interface ScenarioScript {
   lines: readonly (ScenarioLine | null)[];
   /** Of the sources. A replay line has it, to tell whether the scenario has changed. */
   digest: string;
+  /**
+   * Present for a file of a lab whose solution passes these tests, or has to before anybody is graded. Only then can a
+   * student's value be to blame if the script throws.
+   */
+  isSolved?: true;
+  /** The path of a key in the argument of `defineLab()`, such as `nodes.server.count` → its line in the code. */
+  keyLines?: Readonly<Record<string, number>>;
+}
+
+/** The line in a script's code of a key of its lab, or else of the nearest key around it. */
+export function lineOfKey({ keyLines = {} }: ScenarioScript, keys: readonly string[]): number | undefined {
+  const paths = keys.map((_, last) => keys.slice(0, last + 1).join('.'));
+  const known = paths.findLast((path) => Object.hasOwn(keyLines, path));
+  return known === undefined ? undefined : keyLines[known];
 }
 
 /** A call of `defineLab()`, without its functions. */

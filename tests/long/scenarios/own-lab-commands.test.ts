@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { runTests } from '../../../src/api/run-tests.ts';
@@ -110,7 +110,7 @@ describe.skipIf(!HAS_SANDBOX)('a class', () => {
   }
 
   test('is graded, and the pages cite the lab’s rules but show no hidden test', async () => {
-    expect(await marks('local', ['grade', 'class', '--solution', 'lab/solution'])).toEqual(MARKS);
+    expect(await marks('local', ['grade', 'class'])).toEqual(MARKS);
     const page = read('local', 'report', 'submissions', 'forgetful.html');
     for (const words of ['this hidden test failed', 'tally.durable: the total survives a crash'])
       expect(page).toContain(words);
@@ -142,7 +142,7 @@ describe.skipIf(!HAS_SANDBOX)('a class', () => {
 
   test('gets the same marks from an autograder, which has no solution', async () => {
     await labs(['export', 'classroom50', '--out', 'exported'], { cwd });
-    expect(filesBelow(join(cwd, 'exported', 'scenarios'))).toEqual(['hidden.ts', 'lab.ts', 'stubs/tally.ts']);
+    expect(filesBelow(join(cwd, 'exported', 'scenarios'))).toEqual(['.solved', 'lab.ts', 'stubs/tally.ts']);
     await labs(['export', 'gradescope', '--out', 'autograder.zip'], { cwd });
     for (const student of ['forgetful', 'nested']) {
       const { results, log } = await runAutograder(join(cwd, 'autograder.zip'), join(cwd, 'class', student));
@@ -165,10 +165,11 @@ describe.skipIf(!HAS_SANDBOX)('a class', () => {
     const broken = LAB_TS.replace('points: 2', 'points: 12').replace('await server.add(5);', 'server.ad(5);');
     writeFiles(cwd, { 'lab/lab.ts': broken });
     expect(await marks('recounted', ['regrade', 'local', '--recount'])).toMatchObject({ right: 19, forgetful: 12 });
-    expect(await labs(['grade', 'class', '--solution', 'lab/solution', '--out', 'tried'], { cwd })).toMatchObject({
+    expect(await labs(['grade', 'class', '--out', 'tried'], { cwd })).toMatchObject({
       exitCode: 2,
       stderr: expect.stringContaining('lab/lab.ts:22'),
     });
+    rmSync(join(cwd, 'lab', 'solution'), { recursive: true });
     expect(await marks('broken', ['regrade', 'local'])).toMatchObject({ right: null, forgetful: null });
   });
 });

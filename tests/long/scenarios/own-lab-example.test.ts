@@ -62,6 +62,7 @@ test('a student gets the public tests and nothing of the staff’s, and can pass
       "grading.config.json",
       "labs.test.ts",
       "package.json",
+      "pb/.solved",
       "pb/instructions.md",
       "pb/lab.ts",
       "pb/names.ts",

@@ -58,8 +58,12 @@ test.for([
 });
 
 test.for([
-  ['has our name', { 'lab/lab.ts': LAB_TS.replace("'tally'", "'raft'") }, 'one of our labs'],
-  ['has a part with our name', { 'lab/lab.ts': LAB_TS.replaceAll('adding', 'rsm') }, "the part 'rsm'"],
+  [
+    'has our name',
+    { 'lab/lab.ts': LAB_TS.replace("'tally'", "'raft'") },
+    /lab\.ts:5:3: .* one of our labs\n +name: 'raft'/,
+  ],
+  ['has a part with our name', { 'lab/lab.ts': LAB_TS.replaceAll('adding', 'rsm') }, /lab\.ts:12:3: the part 'rsm'/],
   ['imports its solution', { 'lab/lab.ts': `import './solution/tally.ts';${LAB_TS}` }, 'only the staff have'],
   ['has a stray hidden.ts', { 'lab/hidden.ts': '' }, 'does not import ./lab.ts'],
   ['does not compile', { 'lab/lab.ts': `${LAB_TS}(;` }, /lab\.ts:27:/],

@@ -26,27 +26,48 @@ async function runnerOf(lab, bug) {
 }
 
 /** Plays an added test, or else a test with this body. */
-async function play({ name = 'mine', body = '', options = '{}', change, bug, seed = 1 }) {
+async function play({ name = 'mine', body = '', options = '{}', change, bug, seed = 1, isSolved = true }) {
   const text = `${changed(change)}lab.test('agree/mine', ${options}, async (cluster) => {\n${body}\n});`;
   const { script, scenarios, lab } = await compile(text);
   if (!runners.has(bug)) runners.set(bug, await runnerOf(lab, bug));
-  const scenario = { ...scenarios.find((each) => each.name === `register/agree/${name}`), script, lab, points: 1 };
+  const scenario = {
+    ...scenarios.find((each) => each.name === `register/agree/${name}`),
+    script: { ...script, isSolved },
+    lab,
+    points: 1,
+  };
   return (await runners.get(bug).grade({ test: scenarioTest(scenario), seed })).run;
 }
 
 describe('a mistake in a definition names its line', () => {
   test.for([
-    ["title: 'Write-once registers',", '', "the lab lacks the key 'title'"],
-    ['count: 3', 'count: 30', "nodes.acceptor: expected a whole number from 1 to 9 for 'count', but got 30"],
-    ['isPerKey', 'perKey', "model: there is no option 'perKey'"],
-    ["methods: ['propose']", "methods: ['propose', 'read']", "model.steps lacks the key 'read'"],
-    ['initial: null', 'initial: new Map()', 'only JSON in the initial state, but got [Map]'],
-    ["crash: ['acceptor']", "crash: ['server']", "the lab has no kind of node 'server'"],
-    [", methods: ['state']", '', 'no node shows its state'],
-  ])('%s → %s', async ([find, replace, message]) => {
+    ["title: 'Write-once registers',", '', "the lab lacks the key 'title'", 'export const lab'],
+    [
+      'count: 3',
+      'count: 30',
+      "nodes.acceptor: expected a whole number from 1 to 9 for 'count', but got 30",
+      'count: 3',
+    ],
+    ['isPerKey', 'perKey', "model: there is no option 'perKey'", 'isPerKey'],
+    ["methods: ['propose']", "methods: ['propose', 'read']", "model.steps lacks the key 'read'", 'steps:'],
+    ['initial: null', 'initial: new Map()', 'only JSON in the initial state, but got [Map]', 'initial:'],
+    ["crash: ['acceptor']", "crash: ['server']", "the lab has no kind of node 'server'", 'crash:'],
+    [", methods: ['state']", '', 'no node shows its state', 'invariant'],
+  ])('%s → %s', async ([find, replace, message, place]) => {
     const problem = await compile(changed([find, replace]));
     expect(problem.message).toContain(message);
-    expect(problem.at.line).toBe(lineOf('export const lab'));
+    expect(problem.at.line).toBe(lineOf(place));
+  });
+
+  test('also in a constant that the definition uses', async () => {
+    const problem = await compile(`import { defineLab } from 'labs/lab';
+      const server = {
+        make: 'makeServer',
+        count: 0,
+      };
+      const common = { nodes: { server } };
+      defineLab({ name: 'a', title: 'A', ...common, parts: { one: { title: 'One' } } });`);
+    expect(problem.at.line).toBe(4);
   });
 
   test.for([
@@ -65,15 +86,28 @@ describe('a mistake in a definition names its line', () => {
 describe('a mistake in a model or an invariant gives no verdict', () => {
   test.for([
     ['state ?? value, result', 'state.length, result', 'TypeError', 'steps:'],
-    ['({ state: state ?? value, result: state ?? value })', 'value', '{ state, result }', 'export const lab'],
-    ["['propose', random", "['prepose', random", "no method of the clerk 'prepose'", 'export const lab'],
+    ['({ state: state ?? value, result: state ?? value })', 'value', '{ state, result }', 'steps:'],
+    ["['propose', random", "['prepose', random", "no method of the clerk 'prepose'", 'draw:'],
     ['if (state === undefined) continue;', '', 'TypeError', 'assert.ok'],
-    ['for (const [at', 'return true; for (const [at', 'returns true', 'export const lab'],
+    ['for (const [at', 'return true; for (const [at', 'returns true', 'invariant'],
+    ['state ?? value, result', 'Math.random() < 2 ? state ?? value : 0, result', 'uses Math.random', 'steps:'],
+    ['for (const [at', 'Date.now(); for (const [at', 'uses the clock', 'for (const [at'],
+    ['for (const [at', 'try { new Date(); } catch {} for (const [at', 'uses the clock', 'for (const [at'],
   ])('%s → %s', async ([find, replace, message, place]) => {
     const { status, failure } = await play({ name: 'random-faults', change: [find, replace] });
     expect(failure.message).toContain(message);
     expect([status, failure.cause, failure.scenario.line]).toEqual(['inconclusive', 'broken-scenario', lineOf(place)]);
   });
+});
+
+test('a test may use Math.random and the clock between the checks of its invariants', async () => {
+  expect(
+    (
+      await play({
+        body: "await cluster.sleep(1); await cluster.clerk().propose('a', String(Math.random() + Date.now()));",
+      })
+    ).failure,
+  ).toBeNull();
 });
 
 describe('a lab’s own test', () => {
@@ -192,6 +226,14 @@ describe('a student’s bad value', () => {
   ])('is told from a test’s own mistake: %s, %s', async ([value, body, status]) => {
     const change = ['if (state === undefined) continue;', 'continue;'];
     expect((await play({ body: ask + body, bug: giving(value), change })).status).toBe(status);
+  });
+
+  test.for([
+    ['an invariant', { body: ask, change: [READ, 'state.none.length >='] }],
+    ['a test', { body: `${ask}state.none.length;` }],
+  ])('is not blamed if %s of a lab without a solution trips over it', async ([, lab]) => {
+    const { status, failure } = await play({ ...lab, bug: giving(HOLES), isSolved: false });
+    expect([status, failure.cause]).toEqual(['inconclusive', 'broken-scenario']);
   });
 
   test('is not blamed for the state of a node that is down', async () => {

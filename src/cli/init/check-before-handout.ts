@@ -1,0 +1,45 @@
+import { basename, resolve } from 'node:path';
+import { LabsError } from '../../base/errors.ts';
+import { shownPath } from '../../base/paths.ts';
+import { type LoadedConfig, type LoadedScenarios, usualParts } from '../../config/load-config.ts';
+import { testsOf } from '../../labs/courses/course.ts';
+import { openConfig } from '../../plan/open-config.ts';
+import { refuseHiddenIn } from '../../plan/scenarios/refuse-hidden.ts';
+import { gradedPart } from '../../report/graded-part.ts';
+import { findSolutions } from '../grade/find-solutions.ts';
+import { withStaffScenarios } from '../grade/staff-scenarios.ts';
+import { tryLocally } from '../grade/try-locally.ts';
+
+/**
+ * Checks a lab under the staff's config, and returns its files of tests that students get.
+ *
+ * @param folder the real path of the lab.
+ * @throws LabsError if that config hides a test of `lab.ts`, or if the solution does not pass.
+ */
+export async function checkBeforeHandout(folder: string, configPath: string | undefined): Promise<LoadedScenarios[]> {
+  const config = withStaffScenarios(configOf(folder, configPath));
+  const { scenarioFiles = [], course } = config;
+  const own = scenarioFiles.filter(({ labFolder }) => labFolder === folder);
+  const given = own.slice(0, 1);
+  refuseHiddenIn(given, scenarioFiles);
+  const parts = usualParts(config).filter(
+    (id) =>
+      testsOf(course, id).some(({ entry }) => entry.name === own[0]?.lab?.name) &&
+      gradedPart(id, config).tests.length > 0,
+  );
+  if (parts.length > 0) await tryLocally(findSolutions(undefined, config), parts, config);
+  return given;
+}
+
+/** Without a config that names the lab, it has the usual settings. */
+function configOf(folder: string, path: string | undefined): LoadedConfig {
+  const hasLab = ({ scenarioFiles = [] }: LoadedConfig) => scenarioFiles.some(({ labFolder }) => labFolder === folder);
+  for (const cwd of path === undefined ? [process.cwd(), folder] : [process.cwd()]) {
+    const config = openConfig({ cwd, path, skipsOurs: true });
+    if (hasLab(config)) return config;
+  }
+  if (path === undefined) return openConfig({ path: null, labs: [folder], origins: { submissions: [] } });
+  throw new LabsError('bad-option', `${shownPath(resolve(path))} does not name the lab ${shownPath(folder)}`, {
+    hint: `--config expects the config with which you will grade, whose "labs" has the folder ${basename(folder)}`,
+  });
+}
