@@ -17,7 +17,7 @@ import type { FailureReport } from './document.ts';
 import { LAST_START } from './excerpt-paragraphs.ts';
 import { findingWords } from './findings.ts';
 import { failsWithHolds } from './judgement.ts';
-import { assertedRule, type Fact, factsIn } from './losses.ts';
+import { type Fact, factsIn, unlistedRule } from './losses.ts';
 import { placeText } from './place-text.ts';
 import { codeIn, codeParagraphs, type QuotedCode } from './quoted-code.ts';
 import { testName } from './test-name.ts';
@@ -240,7 +240,7 @@ function ownRows(cause: Cause): Fact[] {
   const seen = kind === 'build' && actual === message ? undefined : isRepeated ? belowHeadline(actual) : actual;
   return factsIn({
     step: rootCause?.mistake,
-    rule: assertedRule(cause.failure),
+    rule: unlistedRule(cause.failure),
     ...(!isTold && (isObvious || expected === '' ? { details: seen } : { expected, actual: seen })),
     where: isOriginal ? testersPlaces(cause.failure) : undefined,
     scenario: scenario && !(rootCause && raisedAt(cause.failure)) ? showScenarioLine(scenario) : undefined,

@@ -2,6 +2,7 @@ import { Chalk, type ChalkInstance } from 'chalk';
 import { fitScreen, type Paragraph } from '../base/fit-screen.ts';
 import type { Excerpt } from '../testkit/lab-test/excerpt.ts';
 import type { FactTable, ProvedPlace } from '../testkit/lab-test/root-cause.ts';
+import { raisedAt } from '../testkit/lab-test/user-scenario.ts';
 import type { FailureReport } from './document.ts';
 import { type CodeParagraph, type ExcerptSetting, excerptParagraphs, LAST_START } from './excerpt-paragraphs.ts';
 
@@ -23,20 +24,23 @@ export interface QuotedCode {
 
 /** The source that every report of a failure quotes. */
 export function codeIn(failure: FailureReport): QuotedCode {
-  return { ...failure.rootCause, excerpts: excerptsIn(failure) };
+  const { rootCause } = failure;
+  // The output of a compiler names all its lines.
+  if (failure.kind === 'build' || rootCause === undefined) return { ...rootCause, excerpts: [] };
+  const { excerpts, table } = rootCause;
+  if (!raisedAt(failure)) return { ...rootCause, excerpts: excerpts ?? singleLines(rootCause) };
+  // The excerpts are from the submission, and the check that has failed is not.
+  const checks = singleLines(rootCause);
+  const below = table && { ...table, position: table.position + checks.length };
+  return { ...rootCause, excerpts: [...checks, ...(excerpts ?? [])], table: below };
 }
 
-function excerptsIn({ kind, rootCause }: FailureReport): Excerpt[] {
-  // The output of a compiler names all its lines.
-  if (kind === 'build' || rootCause === undefined) return [];
-  // A cause whose source has not been read has only single lines.
-  return (
-    rootCause.excerpts ??
-    rootCause.lines.flatMap(({ file, line, text, note, certainty }) =>
-      certainty === 'guess'
-        ? []
-        : { file, line, certainty, lines: [{ line, text, isSubject: true, ...(note && { note }) }] },
-    )
+/** A cause whose source has not been read has only single lines. */
+function singleLines({ lines }: NonNullable<FailureReport['rootCause']>): Excerpt[] {
+  return lines.flatMap(({ file, line, text, note, certainty }) =>
+    certainty === 'guess'
+      ? []
+      : { file, line, certainty, lines: [{ line, text, isSubject: true, ...(note && { note }) }] },
   );
 }
 

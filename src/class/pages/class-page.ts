@@ -22,6 +22,7 @@ import { shownPerson } from '../people/keys.ts';
 import { testAnchor } from './anchors.ts';
 import { fact, runFacts } from './run-facts.ts';
 import { runsOf } from './test-runs.ts';
+import { unreadValues } from './unread-values.ts';
 
 const HISTOGRAM_WIDTH = 720;
 const HISTOGRAM_HEIGHT = 226;
@@ -53,7 +54,7 @@ ${hasHistogram(summary) ? histogram(summary) : undefined}
 <noscript><p>The map needs JavaScript. The pages of the submissions, in the folder <code>submissions</code>, do not.</p></noscript>
 <div id="heat-map"></div>
 </section>
-${brokenRules(document, link)}${passRates(document)}
+${brokenRules(document, link)}${unreadValues(document, link)}${passRates(document)}
 </main>`;
   return renderPage({
     title: `${run.course} · ${shownLine(run.id)}`,

@@ -175,7 +175,7 @@ function afterFailure({ shown: { failure, events } }: TestOutcome): NextStep[] {
   return [{ command, purpose: 'shows what led to the failure' }];
 }
 
-/** The one command after a report of causes, which has been stored as the last one. */
+/** The commands after a report of causes, which has been stored as the last one. */
 function nextStep(
   first: Cause | undefined,
   document: ReportDocument,
@@ -183,8 +183,11 @@ function nextStep(
   options: readonly string[],
 ): NextStep[] {
   if (first === undefined) return nextSteps(document, config, options).slice(-1);
-  const command = ['labs explain', ...options].join(' ');
-  return first.run.events === 0 || first.failure.cause === 'broken-scenario'
-    ? []
-    : [{ command, purpose: `shows what led to this ${labelOf(first)}` }];
+  const { cause, rootCause } = first.failure;
+  if (first.run.events === 0 || cause === 'broken-scenario' || cause === 'hard-history') return [];
+  const step = (name: string, purpose: string) => ({ command: ['labs', name, ...options].join(' '), purpose });
+  return [
+    step('explain', `shows what led to this ${labelOf(first)}`),
+    ...(rootCause?.table?.mayShrink ? [step('shrink', 'finds the fewest faults that cause it')] : []),
+  ];
 }

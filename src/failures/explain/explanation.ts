@@ -2,24 +2,38 @@ import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-r
 import { proofOf } from '../obligations/key-events.ts';
 import { type KeyEvent, namedIn, type ToldFailure } from '../obligations/obligation.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
+import type { Story } from '../story/story.ts';
+import { storyOf } from '../story/story-of.ts';
 import { storedConfiguration, type Trail, touchesOf, trailOf } from '../trail/trail.ts';
 import { type Diagnosis, ExplainedEvents } from './explained-events.ts';
 
 /** An explanation that searches the run for its diagnosis. */
 export class Explanation extends ExplainedEvents {
   readonly trail: Trail | undefined;
+  readonly story: Story | undefined;
 
   /** @param failure null for a run that passed. @param code the student's statements and variables, if they were recorded. */
   constructor(run: RecordedRun, failure: ToldFailure | null, { code }: { code?: ParsedCode | undefined } = {}) {
     const diagnosis = failure && diagnose(run, failure, code);
     super(run, diagnosis);
     this.trail = diagnosis?.trail;
+    this.story = diagnosis?.story;
   }
 }
 
-function diagnose(run: RecordedRun, failure: ToldFailure, code: ParsedCode | undefined): Diagnosis & { trail?: Trail } {
+function diagnose(
+  run: RecordedRun,
+  failure: ToldFailure,
+  code: ParsedCode | undefined,
+): Diagnosis & { trail?: Trail; story?: Story } {
   // A run without a verdict accuses nobody.
   if (failure.cause === 'repeats') return { isHang: true, keyEvents: namedIn(failure), followed: undefined };
+  const story = storyOf({ run, failure, code });
+  if (story !== undefined) {
+    const origins = story.keyEvents.filter(({ isCause }) => isCause).map(({ event }) => event);
+    const touches = story.rows.map(({ event, text }) => ({ event, text }));
+    return { isHang: false, keyEvents: story.keyEvents, followed: { isJob: false, touches, origins }, story };
+  }
   const { keyEvents, trail } = proofOf({ run, failure, code }, trailOf(run, failure, code));
   const isHang = failure.kind === 'liveness';
   if (trail === undefined) return { isHang, keyEvents, followed: undefined };

@@ -28,6 +28,7 @@ const STACKS_MAX = 4;
 const FACT_CHARS_MAX = 400;
 
 type Stall = NonNullable<RootCause['stall']>;
+type Options = Partial<Pick<Known, 'valuesAt' | 'hasAllGuesses'>>;
 
 /**
  * The cause of a failure. Its place comes from a stack trace, or else from the statement that has done the wrong thing.
@@ -38,15 +39,27 @@ export function rootCauseOf(
   failure: RunFailure,
   files: SourceFiles,
   full?: FullExplanation,
-  { valuesAt = () => [], hasAllGuesses = false }: Partial<Pick<Known, 'valuesAt' | 'hasAllGuesses'>> = {},
+  options: Options = {},
 ): RootCause {
   const raised = raisedAt(failure);
-  if (raised !== undefined)
-    return {
-      keys: [keyOf(raised)],
-      place: { file: raised.file, line: raised.line, column: raised.column },
-      lines: [{ ...raised, certainty: 'proved' }],
-    };
+  if (raised === undefined) return causeInCode(failure, files, full, options);
+  // The run proves only that the check in this line has failed.
+  const { excerpts, table } = full?.failure ? causeInCode(full.failure, files, full, options) : {};
+  return {
+    keys: [keyOf(raised)],
+    place: { file: raised.file, line: raised.line, column: raised.column },
+    lines: [{ ...raised, certainty: 'proved' }],
+    ...(excerpts && { excerpts }),
+    ...(table && { table }),
+  };
+}
+
+function causeInCode(
+  failure: RunFailure,
+  files: SourceFiles,
+  full: FullExplanation | undefined,
+  { valuesAt = () => [], hasAllGuesses = false }: Options,
+): RootCause {
   const quote = (places: readonly NotedPlace[]) => places.flatMap((place) => quoted(place, files) ?? []);
   const inFolder = (places: readonly NotedPlace[]) =>
     quote(places.map((place) => ({ ...place, file: files.pathOf(place.file) })));

@@ -38,7 +38,8 @@ export interface Touch {
 export type ToldFailure = Pick<
   FailureValues,
   'kind' | 'event' | 'evidence' | 'property' | 'holds' | 'cause' | 'subject' | 'unsentField' | 'stuck' | 'thrown'
-> & { stack?: string; observed?: string };
+> &
+  Partial<Pick<FailureValues, 'stack' | 'observed' | 'observation' | 'scenario'>>;
 
 /** A run that failed, and what is known of it. */
 export interface Facts {

@@ -1,9 +1,17 @@
-import { cutMiddle } from '../../base/cut-middle.ts';
 import { remembered } from '../../base/remembered.ts';
-import { isLargeNumber } from '../../testkit/lab-test/observed-run/read-json.ts';
-import { type Json, oncePerRun, type RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
+import { STATE_TOPIC } from '../../sdk/programs/lab-node.ts';
+import {
+  isFirstBoot,
+  type Json,
+  oncePerRun,
+  type RecordedRun,
+} from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedMessage, RecordedStep, TextId } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { describeLines, speaksMaelstrom } from './maelstrom-steps.ts';
+import { shorten } from './shorten.ts';
+import { describeStateChange, stateChangesOf } from './shown-states.ts';
+
+export { shorten };
 
 /** A step in words. */
 export interface StepWords {
@@ -30,7 +38,8 @@ export function describeStep(run: RecordedRun, step: RecordedStep): StepWords {
 function describe(run: RecordedRun, step: RecordedStep): StepWords {
   if (speaksMaelstrom(run)) return { ...describeLines(run, step), isRefusal: false };
   const { text, label = '', isRefusal = false, isRoutine = false } = reaction(run, step);
-  const more = changes(run, step);
+  const shown = isFirstBoot(step) ? undefined : stateChangesOf(run).get(step);
+  const more = [...(shown ? [describeStateChange(shown)] : []), ...changes(run, step)];
   if (more.length === 0) return { text, label, isRefusal, isRoutine: isRoutine && step.prints === undefined };
   return { text: [...(isRoutine ? [] : [text]), ...more].join('; '), label, isRefusal, isRoutine: false };
 }
@@ -99,7 +108,7 @@ function changes(
 /** The tasks that a worker of MapReduce began and ended: `begins to map "a.txt"`, `reduces 33 keys, from "a" to "b"`. */
 function tasks(run: RecordedRun, observes: RecordedStep['observes'] = []): string[] {
   const seen = observes
-    .filter(({ topic }) => topic !== 'snapshot')
+    .filter(({ topic }) => topic !== 'snapshot' && topic !== STATE_TOPIC)
     .map(({ topic, value }) => ({ topic, value: run.value(value) }));
   const [first, last] = [seen[0], seen.at(-1)];
   if (first === undefined || last === undefined) return [];
@@ -229,7 +238,7 @@ function outcome(value: Json): string {
   return showValue(value);
 }
 
-function call(run: RecordedRun, { event, call: made, returns = [] }: RecordedStep): Reaction {
+function call(run: RecordedRun, { event, node, call: made, returns = [] }: RecordedStep): Reaction {
   const { method, args } = made!;
   const value = run.value(returns.find((returned) => returned.calledAt === event)?.value);
   if (method === 'getState') {
@@ -243,7 +252,7 @@ function call(run: RecordedRun, { event, call: made, returns = [] }: RecordedSte
       ? { text: `accepts ${showCommand(command)} at index ${field(value, 'index')}` }
       : { text: `rejects ${showCommand(command)}: it is not leader`, isRoutine: true };
   }
-  return { text: `calls ${showCall(run.method(method), run.value(args))}` };
+  return { text: `${run.isClient(node) ? 'calls' : 'handles'} ${showCall(run.method(method), run.value(args))}` };
 }
 
 /** The name of a message on its arrow: `AppendEntries · term 2 · 3 entries`. */
@@ -373,25 +382,4 @@ export function field(value: Json | undefined, name: string): Json | undefined {
 
 export function asList(value: Json | undefined): readonly Json[] {
   return Array.isArray(value) ? value : [];
-}
-
-/** JSON for one line. What is long loses its middle, because appended values differ at their end. */
-export function shorten(value: Json, mostChars = 32, innerChars: number = INNER_CHARS_MAX): string {
-  return cutMiddle(show(value, 0, innerChars), mostChars);
-}
-
-/** Values are shown to this depth. */
-const DEPTH_MAX = 12;
-/** A longer text within a value is cut, so that the fields around it stay. */
-const INNER_CHARS_MAX = 40;
-
-function show(value: Json, depth: number, innerChars: number): string {
-  if (depth > DEPTH_MAX) return '…';
-  if (typeof value === 'string' && isLargeNumber(value)) return value;
-  if (typeof value === 'string' && depth > 0) return cutMiddle(JSON.stringify(value), innerChars);
-  if (Array.isArray(value)) return `[${value.map((item) => show(item, depth + 1, innerChars)).join(', ')}]`;
-  if (typeof value !== 'object' || value === null) return JSON.stringify(value);
-  return `{${Object.entries(value)
-    .map(([name, item]) => `${name}: ${show(item, depth + 1, innerChars)}`)
-    .join(', ')}}`;
 }

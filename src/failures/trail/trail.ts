@@ -63,7 +63,9 @@ const CONFIG_SERVER = 'config server';
 export function trailOf(run: RecordedRun, failure: ToldFailure, code: ParsedCode | undefined): Trail | undefined {
   // An ignored value and a data race name their own lines.
   if (failure.cause === 'ignored-value' || failure.evidence.some(({ place }) => place !== undefined)) return undefined;
-  const isJob = run.record.nodes.some(({ name }) => name === 'coordinator');
+  const names = run.record.nodes.map(({ name }) => name);
+  // Two-phase commit has a coordinator, too.
+  const isJob = names.includes('coordinator') && !names.includes('clerk 0');
   const kinds = ['safety', 'liveness', 'performance', ...(isJob ? ['crash'] : [])];
   if (speaksMaelstrom(run) || !kinds.includes(failure.kind)) return undefined;
   const empty: Trail = {

@@ -2,12 +2,12 @@ import { known } from '../../base/assert.ts';
 import type { Rule } from '../../contract/contract.ts';
 import type { Random } from '../../sdk/lab.ts';
 import { goingOn } from '../../testkit/lab-test/checks.ts';
-import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import type { Evidence } from '../../testkit/lab-test/failure.ts';
 import { lineOfKey } from '../../testkit/lab-test/user-scenario.ts';
 import { expectValue, jsonOf } from '../expect-value.ts';
 import { Mistake } from '../mistake.ts';
 import type { Driver } from '../play/driver.ts';
-import { absentValue, quoting } from '../play/verdicts.ts';
+import { absentValue, brokenBy, quoting } from '../play/verdicts.ts';
 import type { Complaint, Returned } from '../protocol.ts';
 import { checkedComplaint } from '../realms/load-script.ts';
 import { type Definition, expectOperation } from './definition.ts';
@@ -63,16 +63,24 @@ export class LabCode {
     });
   }
 
-  /** @param states by kind; null for a node that has none. @throws PropertyViolated unless the broken rule is only a warning. */
-  checkInvariant({ id, rule, valuesRule }: Invariant, states: ReadonlyMap<string, (Returned | null)[]>): void {
+  /**
+   * @param states by kind; null for a node that has none.
+   * @param step the one that has changed a state.
+   * @throws PropertyViolated unless the broken rule is only a warning.
+   */
+  checkInvariant(
+    { id, rule, valuesRule }: Invariant,
+    states: ReadonlyMap<string, (Returned | null)[]>,
+    step: Evidence,
+  ): void {
     const driver = this.#driver;
     const lists = [...states].map(([kind, all]) => [kind, driver.fromStudent({ kind: 'states', all })]);
     const given = driver.strict('the argument of an invariant', Object.fromEntries(lists));
     const onFailure = ({ message, expected = '', actual = '', absent }: Complaint): void =>
       goingOn(driver.world, () => {
-        if (absent) throw absentValue(valuesRule, absent);
+        if (absent) throw absentValue(valuesRule, absent, [step]);
         const words = { message: quoting('an invariant', message), expected, actual };
-        throw new PropertyViolated(rule, { kind: 'assertion', ...words, cause: 'assertion' });
+        throw brokenBy(rule, words, [step]);
       });
     const read = (result: unknown): void => {
       if (typeof result === 'boolean')

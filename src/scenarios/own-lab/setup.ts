@@ -5,6 +5,7 @@ import { jsonOf } from '../expect-value.ts';
 import { Mistake } from '../mistake.ts';
 import type { Setup } from '../play/context.ts';
 import type { Call, Driver } from '../play/driver.ts';
+import { absentValue, brokenBy } from '../play/verdicts.ts';
 import { nodes as anyNodes, expose } from '../verbs/expose.ts';
 import { CHECKED_OPERATIONS, oneAtATime } from '../verbs/lab-verbs.ts';
 import { setupOf } from '../verbs/setup.ts';
@@ -27,7 +28,7 @@ export function ownLabSetup(driver: Driver, lab: DeclaredLab, options: UserScena
   const { handles, waits } = setup.context;
   // Only the lab's author knows which faults correct code has to get past.
   waits.excusesHangs = false;
-  driver.valuesRule = ruleOf(lab, 'complete-values');
+  driver.blameValue = (absent) => absentValue(ruleOf(lab, 'complete-values'), absent, cluster.lastSeen());
 
   async function perform(call: Call, node: SimNode, args: string): Promise<unknown> {
     const answer = cluster.call(node, { method: call.verb, args });
@@ -66,5 +67,5 @@ export function ownLabSetup(driver: Driver, lab: DeclaredLab, options: UserScena
       return remote(cluster.clerk(), lab.clerk.methods);
     }),
   };
-  return { ...setup, verbs };
+  return { ...setup, verbs, blame: (words) => brokenBy(ruleOf(lab, options.rule), words, cluster.lastSeen()) };
 }

@@ -2,7 +2,7 @@ import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import type { Faults, Random } from '../../sdk/lab.ts';
 import type { PreparedTest } from '../../testkit/lab-test/lab-test.ts';
-import type { DeclaredLab, UserScenario } from '../../testkit/lab-test/user-scenario.ts';
+import { type DeclaredLab, raisedAt, type UserScenario } from '../../testkit/lab-test/user-scenario.ts';
 import { Driver } from '../play/driver.ts';
 import type { OpenRealm } from '../protocol.ts';
 import { randomVerbs } from '../verbs/simulation-verbs.ts';
@@ -42,7 +42,11 @@ export class Workload {
     this.observed = {
       judge: () => cluster.expectLinearizable(),
       stats: () => cluster.statsWith(cluster.servers.length, cluster.history.completed),
-      leaveScenario: async (failure) => ({ failure: await driver.leave(failure), findings: [] }),
+      async leaveScenario(failure) {
+        const placed = await driver.leave(failure);
+        // An added test has no lines, so only a failure that the lab's code has raised has one.
+        return { failure: placed && raisedAt(placed) ? placed : failure, findings: [] };
+      },
     };
   }
 

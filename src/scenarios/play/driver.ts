@@ -1,13 +1,12 @@
 import { shownLine } from '../../base/shown-text.ts';
-import type { Rule } from '../../contract/contract.ts';
 import type { World } from '../../harness/world.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import type { ScenarioLine, ScenarioScript, UserScenario } from '../../testkit/lab-test/user-scenario.ts';
 import { loopGuard, Mistake } from '../mistake.ts';
-import type { Complaint, FromStudent, OpenRealm } from '../protocol.ts';
+import type { AbsentValue, Complaint, FromStudent, OpenRealm } from '../protocol.ts';
 import { Bridge, type ScenarioPromise } from '../realms/bridge.ts';
 import { type LoadedScript, loadScript, sourceOf } from '../realms/load-script.ts';
-import { absentValue, brokenScenario, failedAssertion, quoting } from './verdicts.ts';
+import { brokenScenario, failedAssertion, quoting } from './verdicts.ts';
 
 /** The most calls at one instant. Their events stay below the number at which the servers are said to be spinning. */
 const CALLS_MAX = 5_000;
@@ -30,8 +29,8 @@ export class Driver {
   overruling: { error: Error; line: number | undefined } | undefined;
   /** Present once a script has been loaded that defines a lab. */
   lab: LoadedScript['lab'];
-  /** The rule that a student's null or missing field breaks if the script trips over it. */
-  valuesRule: Rule | undefined;
+  /** Makes the failure for a student's null or missing field over which the script has tripped. */
+  blameValue: ((absent: AbsentValue) => Error) | undefined;
   readonly #scenario: UserScenario;
   readonly #countCall: () => void;
   #isOver = false;
@@ -196,7 +195,7 @@ export class Driver {
 
   #onComplaint({ message, hint, line, expected, actual = '', absent }: Complaint): void {
     if (this.overruling) this.end(this.overruling.error, this.overruling.line);
-    else if (absent && this.valuesRule && this.script.isSolved) this.end(absentValue(this.valuesRule, absent), line);
+    else if (absent && this.blameValue && this.script.isSolved) this.end(this.blameValue(absent), line);
     else if (expected === undefined) this.end(new Mistake(message, hint), line);
     else
       this.end(

@@ -2,14 +2,13 @@ import { firstNames } from '../../base/first-names.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import type { World } from '../../harness/world.ts';
 import { placeOf } from '../../testkit/lab-test/explain-end.ts';
-import { type Inconclusive, PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import type { Inconclusive, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { type LabTest, type PreparedTest, partOf } from '../../testkit/lab-test/lab-test.ts';
 import { minimumsOf, requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
 import type { Finding } from '../../testkit/lab-test/test-run.ts';
 import type { UserScenario } from '../../testkit/lab-test/user-scenario.ts';
 import { Mistake } from '../mistake.ts';
 import { playableAddedTest } from '../own-lab/added-tests.ts';
-import { ruleOf } from '../own-lab/record.ts';
 import { ownLabSetup } from '../own-lab/setup.ts';
 import { offerFor } from '../parts.ts';
 import type { OpenRealm } from '../protocol.ts';
@@ -72,7 +71,7 @@ function prepare(world: World, scenario: UserScenario, openRealm: OpenRealm): Pr
         const unmatched = unmatchedFilter(context, scenario);
         isExcused = unmatched !== undefined;
         if (unmatched) throw excusedBy(unmatched, error);
-        if (lab) throw new PropertyViolated(ruleOf(lab, options.rule), { ...error.details, kind: 'assertion' });
+        if (setup.blame) throw setup.blame(error.details);
         const { endedFaults } = context.waits;
         throw endedFaults === undefined ? error : await afterUnmetCondition(probe(), endedFaults);
       }

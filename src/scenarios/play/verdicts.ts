@@ -2,7 +2,7 @@ import { scenarioPasses } from '../../contract/all-labs.ts';
 import type { Property, Rule } from '../../contract/contract.ts';
 import { delaysMessages } from '../../harness/holds.ts';
 import type { World } from '../../harness/world.ts';
-import { Inconclusive, PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import { type Evidence, Inconclusive, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { isOfLiveness } from '../../testkit/lab-test/hangs.ts';
 import { cut, type Words } from '../../testkit/lab-test/observations/queries.ts';
 import { Mistake } from '../mistake.ts';
@@ -34,18 +34,24 @@ export function quoting(check: string, words: string): string {
 export function failedAssertion({ variation, isFaultFree }: World, words: Words): Error {
   if (isFaultFree || variation.omittedFaults?.length || delaysMessages(variation))
     return brokenScenario(new Mistake('this run changes the faults that an assertion may count on'));
-  return new PropertyViolated(scenarioPasses, { kind: 'assertion', ...words, cause: 'assertion' });
+  return new PropertyViolated(scenarioPasses, { kind: 'assertion', ...words, cause: 'assertion', evidence: [] });
+}
+
+/** An assertion about a rule has failed. That a condition is not true says nothing beyond the assertion's words and line. */
+export function brokenBy(rule: Rule, words: Words, evidence: readonly Evidence[]): PropertyViolated {
+  const isCondition = words.expected === 'true' && words.actual === 'false';
+  const values = isCondition && { expected: '', actual: '' };
+  return new PropertyViolated(rule, { ...words, ...values, kind: 'assertion', cause: 'assertion', evidence });
 }
 
 /** The lab's code has thrown because of a student's null or missing field. */
-export function absentValue(rule: Rule, { args, result, ...absent }: AbsentValue): PropertyViolated {
-  return new PropertyViolated(rule, {
-    kind: 'absent-value',
-    ...absent,
-    args: cut(args),
-    result: cut(result),
-    cause: 'assertion',
-  });
+export function absentValue(
+  rule: Rule,
+  { args, result, ...absent }: AbsentValue,
+  evidence: readonly Evidence[],
+): PropertyViolated {
+  const seen = { ...absent, args: cut(args), result: cut(result) };
+  return new PropertyViolated(rule, { kind: 'absent-value', ...seen, cause: 'assertion', evidence });
 }
 
 const REMEDY = 'end that fault first, or use completes() for an operation that may hang';

@@ -77,9 +77,17 @@ export const rootCause = z.strictObject({
       rows: z.array(z.strictObject({ event: count, who: z.string(), text: z.string() })),
       position: count.describe('The number of excerpts that come before it.'),
       showsFailure: z.boolean().exactOptional().describe('True if a row shows the call that has failed.'),
+      isStory: z
+        .literal(true)
+        .exactOptional()
+        .describe('Present if the rows lead up to the step that has broken the rule.'),
+      mayShrink: z
+        .literal(true)
+        .exactOptional()
+        .describe('Present if the run has several faults, and may fail with fewer.'),
     })
     .exactOptional()
-    .describe('Of a key/value store: the short history of a wrong value, or what a waiting client sees.'),
+    .describe('The short history of a wrong value or state, or what a waiting client sees.'),
   stall: z
     .array(z.strictObject({ text: z.string(), lines: z.array(quotedLine.extend({ role: z.enum(LINE_ROLES) })) }))
     .exactOptional()

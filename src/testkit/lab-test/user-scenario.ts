@@ -76,7 +76,7 @@ export function filesWith(scenarios: readonly UserScenario[]): ScenarioFile[] {
   }));
 }
 
-/** The line of a failure that the scenario itself has raised. Such a failure points to no line of the solution. */
+/** The line of a failure that the scenario itself has raised. Such a failure proves no line of the solution wrong. */
 export function raisedAt(failure: { cause?: string | undefined; scenario?: ScenarioLine }): ScenarioLine | undefined {
   return failure.cause === 'assertion' || failure.cause === 'broken-scenario' ? failure.scenario : undefined;
 }

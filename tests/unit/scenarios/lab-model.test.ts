@@ -113,9 +113,9 @@ test('a checker that runs out of steps blames no right result, and omits no allo
       expectModel(calls, lab, new HistoryChecker(lab, code, maxSteps));
     } catch ({ details: { observation } }) {
       kinds.add(observation?.kind);
-      if (observation?.kind !== 'wrong-result') continue;
+      if (observation?.kind !== 'illegal-result') continue;
       expect([observation.node, observation.allowed.at(-1)]).toEqual(['clerk 0', '…']);
     }
   }
-  expect([...kinds]).toEqual([undefined, 'not-linearizable', 'wrong-result']);
+  expect([...kinds]).toEqual([undefined, 'not-linearizable', 'illegal-result']);
 });

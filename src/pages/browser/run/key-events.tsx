@@ -34,7 +34,9 @@ export function KeyEvents({ page }: { page: PageState }) {
         <Clamped text={capital(failure.message)} />
       </h1>
       {/* The only property of a handout's test is that it passes, which would read as a claim here. */}
-      {page.data.record.original ? null : <p class="lead">{capital(failure.statement ?? '')}.</p>}
+      {page.data.record.original ? null : (
+        <p class={page.data.tellsRule ? 'lead rule' : 'lead'}>{capital(failure.statement ?? '')}.</p>
+      )}
       <dl class="verdict">
         {Object.entries({
           Answer: answer?.seen,

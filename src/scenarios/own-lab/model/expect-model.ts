@@ -1,7 +1,7 @@
 import { showNumber } from '../../../base/show-number.ts';
 import { evidence, Inconclusive, PropertyViolated, type Sighting } from '../../../testkit/lab-test/failure.ts';
 import { anomalyIn } from '../../../testkit/lab-test/observations/anomalies.ts';
-import { showCall } from '../../../testkit/lab-test/observations/calls.ts';
+import type { NamedCall } from '../../../testkit/lab-test/observations/calls.ts';
 import { cut } from '../../../testkit/lab-test/observations/queries.ts';
 import type { DeclaredLab } from '../../../testkit/lab-test/user-scenario.ts';
 import { ruleOf } from '../record.ts';
@@ -37,23 +37,17 @@ export function expectModel(
   const { miscount, write } = miscountedItem(output, allowed, earlier, lab.model?.isPerKey ? 1 : 0) ?? {};
   const concerned = write ? [write] : earlier.toSorted((a, b) => a.callAt - b.callAt).slice(-SHOWN_MAX);
   const shown = allowed.slice(0, SHOWN_MAX).map(cut);
-  const ending = (role: 'before' | 'consequence', { metadata, input, clientId }: Call) =>
-    evidence(role, metadata as Sighting, `ends the ${input.method} of ${clientId}`);
   throw new PropertyViolated(rule, {
-    kind: 'wrong-result',
-    node: String(clientId),
-    method: input.method,
-    args: cut(input.args),
+    kind: 'illegal-result',
+    ...named(wrong),
+    earlier: concerned.map(named),
     result: cut(output),
     allowed: isComplete && allowed.length <= SHOWN_MAX ? shown : [...shown, '…'],
     ...(miscount && { miscount }),
-    remarks: [{ text: [...concerned, wrong].map(showOperation).join('\n') }],
-    evidence: [...(write?.metadata ? [ending('before', write)] : []), ending('consequence', wrong)],
+    evidence: [evidence('consequence', wrong.metadata as Sighting, `ends the ${input.method} of ${clientId}`)],
   });
 }
 
-function showOperation({ clientId, input, output, callAt, returnAt }: Call): string {
-  const result = output === undefined || output === 'null' ? 'returned' : `→ ${cut(output)}`;
-  const end = returnAt === undefined ? 'had not returned' : `${result} at ${returnAt.toFixed(1)} ms`;
-  return `${clientId} at ${callAt.toFixed(1)} ms: ${showCall({ ...input, args: cut(input.args) })} ${end}`;
+function named({ clientId, input, callAt }: Call): NamedCall & { atMs: number } {
+  return { node: String(clientId), method: input.method, args: cut(input.args), atMs: callAt };
 }

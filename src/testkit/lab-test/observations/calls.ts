@@ -147,6 +147,24 @@ function showMiscount({ item, times, rightTimes }: Miscount): string {
     : `a result that has ${item} ${often(times)} instead of ${often(rightTimes)}`;
 }
 
+/** A result that no order of the operations explains. `earlier` are the calls that it concerns, and `atMs` is the time of a call. */
+export type IllegalResult = ReturnedCall & {
+  atMs: number;
+  allowed: readonly string[];
+  earlier: readonly (NamedCall & { atMs: number })[];
+  miscount?: Miscount;
+};
+
+const WRONG_RESULT = kind<ReturnedCall & { allowed: readonly string[] }>({
+  words: (seen) => ({
+    message: `${aCall(seen.method)} returned the wrong result`,
+    expected: seen.allowed.join(' or '),
+    actual: showReturn(seen),
+  }),
+  holdsIn: (seen, run) =>
+    (isCut(seen.result) || !seen.allowed.includes(seen.result)) && returnsOf(seen, run).length > 0,
+});
+
 export const CALLS = {
   'call-waits': kind<NamedCall & { sinceMs: number; nowMs: number; withinMs: number }>({
     words: ({ node, sinceMs, nowMs, withinMs, ...call }) => ({
@@ -166,14 +184,14 @@ export const CALLS = {
   }),
 
   /** `allowed`: the right results, as JSON. */
-  'wrong-result': kind<ReturnedCall & { allowed: readonly string[]; miscount?: Miscount }>({
+  'wrong-result': WRONG_RESULT,
+
+  'illegal-result': kind<IllegalResult>({
     words: (seen) => ({
-      message: `${aCall(seen.method)} returned ${seen.miscount ? showMiscount(seen.miscount) : 'the wrong result'}`,
-      expected: seen.allowed.join(' or '),
-      actual: showReturn(seen),
+      ...WRONG_RESULT.words(seen),
+      ...(seen.miscount && { message: `${aCall(seen.method)} returned ${showMiscount(seen.miscount)}` }),
     }),
-    holdsIn: (seen, run) =>
-      (isCut(seen.result) || !seen.allowed.includes(seen.result)) && returnsOf(seen, run).length > 0,
+    holdsIn: WRONG_RESULT.holdsIn,
   }),
 
   'malformed-result': kind<ReturnedCall & { form: keyof typeof RESULT_FORMS }>({

@@ -1,0 +1,85 @@
+import { uniqueBy } from '../../base/group-by.ts';
+import type { Evidence } from '../../testkit/lab-test/failure.ts';
+import { isFirstBoot, type RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
+import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
+import type { ParsedCode } from '../own-code/parsed-code.ts';
+import { nameOf, showCall } from '../record/describe-step.ts';
+import { describeStateChange, type StateDifference, stateChangesOf } from '../record/shown-states.ts';
+import { keyEventOf, leavesOf, type Story, type StoryRow } from './story.ts';
+
+const CHANGES_MAX = 6;
+const QUOTED_MAX = 3;
+
+/**
+ * The latest changes of the nodes' states before a check has failed.
+ *
+ * @param checked the `mistake` is the step after which an invariant fails. Any other step has given a test its latest result.
+ */
+export function stateStory(run: RecordedRun, code: ParsedCode | undefined, checked: Evidence): Story | undefined {
+  const step = run.step(checked.event);
+  if (step === undefined) return undefined;
+  const isOfInvariant = checked.role === 'mistake';
+  const changed = [...stateChangesOf(run).keys()].filter(
+    (each) => each.event <= step.event && (each === step || !isFirstBoot(each)),
+  );
+  const latestFirst = changed.toReversed();
+  // An invariant may compare the nodes, so each one's last change comes before any earlier one.
+  const told = [...new Set([...uniqueBy(latestFirst, ({ node }) => node), ...latestFirst])].slice(0, CHANGES_MAX);
+  const ending = isOfInvariant ? 'and the invariant fails' : 'and then the test fails';
+  const changes = told.map((each) => changeRow(run, code, each, each === step ? `, ${ending}` : ''));
+  const own = changes.find(({ event }) => event === step.event);
+  const seen = checked.text.slice(`${run.name(step.node)} `.length);
+  const last = own ?? { event: step.event, node: step.node, text: `${seen}, ${ending}` };
+  const earlier = changes.filter((row) => row !== own);
+  const ofNode = changes.filter(({ node }) => node === step.node);
+  // A result of a node that shows its state comes from that state.
+  const source = isOfInvariant || own ? undefined : ofNode[0];
+  const behind = isOfInvariant ? [...ofNode.slice(0, 2), ...earlier] : ofNode;
+  return {
+    title: changes.length > 0 ? 'The latest changes of state' : 'The last result that the test has got',
+    rows: [last, ...earlier],
+    keyEvents: [
+      ...(source ? [{ ...keyEventOf(run, source, 'before'), isCause: true } as const] : []),
+      keyEventOf(run, last, 'consequence'),
+    ],
+    quoted: uniqueBy(behind, ({ site }) => site).slice(0, QUOTED_MAX),
+    holdsUnderAnyFaults: isOfInvariant,
+  };
+}
+
+function changeRow(run: RecordedRun, code: ParsedCode | undefined, step: RecordedStep, outcome: string): StoryRow {
+  const differences = stateChangesOf(run).get(step) ?? [];
+  const text = `${occasionOf(run, step)}${outcome}: ${describeStateChange(differences)}`;
+  return { event: step.event, node: step.node, text, site: code && writerOf(code, step, differences) };
+}
+
+/** `gets Finish from coordinator 0`. */
+export function occasionOf(run: RecordedRun, step: RecordedStep): string {
+  const message = run.messageOf(step);
+  if (step.call) return `handles ${showCall(step.call.method, run.value(step.call.args))}`;
+  if (step.told === 'boot') return step.isRestart ? 'restarts' : 'starts';
+  if (message === undefined) return 'wakes on a timer';
+  if (step.told === 'rpc')
+    return `gets ${message.isCopy ? 'a duplicate of ' : ''}${nameOf(message)} from ${run.name(message.from)}`;
+  return `gets ${message.returned === step.event ? 'the' : 'no'} reply to ${nameOf(message)}`;
+}
+
+/**
+ * A state is computed from variables with any names, so they are recognized by their values. This is the write that shares most
+ * of these with the change of state.
+ */
+function writerOf(code: ParsedCode, step: RecordedStep, differences: readonly StateDifference[]): number | undefined {
+  const leaves = new Set(differences.flatMap(({ before, after }) => [...leavesOf(before), ...leavesOf(after)]));
+  const writes = code.variables.differencesIn(step).filter(({ site }) => code.statementAt(site) !== undefined);
+  const scores = new Map<number, number>();
+  for (const { path, before, after, site } of writes) {
+    const texts = [...path.slice(1), before, after];
+    const shared = [...leaves].filter((leaf) =>
+      texts.some((text) => (leaf.startsWith('"') ? text?.includes(leaf) : text === leaf)),
+    );
+    const isNamed = differences.some((each) => path.some((segment) => each.path.includes(segment)));
+    scores.set(site, (scores.get(site) ?? 0) + shared.length + Number(isNamed));
+  }
+  const [best] = [...scores].sort(([, a], [, b]) => b - a);
+  return best && (best[1] > 0 || scores.size === 1) ? best[0] : undefined;
+}

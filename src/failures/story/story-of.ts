@@ -1,0 +1,13 @@
+import { raisedAt } from '../../testkit/lab-test/user-scenario.ts';
+import type { Facts } from '../obligations/obligation.ts';
+import { resultStory } from './result-story.ts';
+import { stateStory } from './state-story.ts';
+import type { Story } from './story.ts';
+
+/** The story of a result that a model does not allow, or of a failed assertion. Undefined for any other failure. */
+export function storyOf({ run, failure, code }: Facts): Story | undefined {
+  const { observation, evidence, kind } = failure;
+  const checked = evidence.at(-1);
+  if (observation?.kind === 'illegal-result') return resultStory(run, code, observation, checked);
+  return checked && kind === 'safety' && raisedAt(failure) ? stateStory(run, code, checked) : undefined;
+}
