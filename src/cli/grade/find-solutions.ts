@@ -1,9 +1,10 @@
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { LabsError } from '../../base/errors.ts';
+import { LabsError, orError } from '../../base/errors.ts';
 import { uniqueBy } from '../../base/group-by.ts';
 import { shownPath } from '../../base/paths.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
+import { findSubmission } from '../../submission/find-submission.ts';
 
 /** Code of the staff that has to pass before students get a test. */
 export interface Solution {
@@ -25,8 +26,14 @@ export function findSolutions(option: string | undefined, config: LoadedConfig):
 
 /** The solutions in the folders of a config's labs. */
 export function solutionsOfLabs({ scenarioFiles = [], course }: LoadedConfig): Solution[] {
-  return uniqueBy(scenarioFiles, ({ solutionFolder }) => solutionFolder).flatMap(({ lab, solutionFolder: path }) => {
+  return uniqueBy(scenarioFiles, ({ labFolder }) => labFolder).flatMap(({ lab, solutionFolders = [] }) => {
     const testIds = course.tests.flatMap(({ id, entry }) => (entry.name === lab?.name ? id : []));
-    return path === undefined ? [] : { path, testIds };
+    return runnable(solutionFolders).map((path) => ({ path, testIds }));
   });
+}
+
+/** Without Go on this machine, one of a lab's other solutions is enough to show that its tests can be passed. */
+function runnable(folders: readonly string[]): readonly string[] {
+  if (folders.length < 2) return folders;
+  return folders.filter((folder) => !(orError(() => findSubmission(folder).goVersion) instanceof LabsError));
 }

@@ -5,6 +5,7 @@ import { realPath, shownPath } from '../../base/paths.ts';
 import { shownText } from '../../base/shown-text.ts';
 import type { LabsConfig, LoadedScenarios } from '../../config/load-config.ts';
 import { folderTree } from '../../submission/folder-tree.ts';
+import { folderFor, languagesOf } from '../../submission/languages.ts';
 import { orNothing } from '../../submission/or-nothing.ts';
 import { stubDigest } from '../../submission/typescript/locate.ts';
 import type { DeclaredScenario } from '../../testkit/lab-test/user-scenario.ts';
@@ -15,7 +16,7 @@ import { confinementOf, liesIn, liesInAny } from './origins.ts';
 import { readSolvedMark, solvedDigests } from './solved-mark.ts';
 
 /** The entries of a lab's folder that neither students nor autograders get. */
-const STAFF_ONLY = ['solution', 'bugs.json'];
+const STAFF_ONLY = ['solution', 'bugs.json', 'go/solution', 'go/bugs.json'];
 
 /**
  * The `lab.ts` of each lab that a config names, followed by its `hidden.ts`. A lab has the rights of a scenario of that config.
@@ -50,9 +51,10 @@ export function loadLabs(
     const paths = [main, hidden].filter(existsSync).map(realPath);
     const files = loadScenarioFiles(paths, showFrom, (path) => confinementOf({ path, isOwn }, origins, folders));
     const [first] = files;
-    const solutionFolder = solutionIn(labFolder);
+    const codeFolders = languagesOf(first?.lab ?? {}).map((language) => folderFor(labFolder, language));
+    const solutionFolders = codeFolders.flatMap((folder) => solutionIn(folder) ?? []);
     const solved = [...readSolvedMark(labFolder), ...solvedDigests(config.savedFiles)];
-    const stubs = stubsIn(join(labFolder, 'stubs'));
+    const stubs = codeFolders.flatMap((folder) => stubsIn(join(folder, 'stubs')));
     const lab = first?.lab && {
       ...first.lab,
       stubs: Object.fromEntries(stubs.map(({ way, digest }) => [way, digest])),
@@ -73,9 +75,9 @@ export function loadLabs(
           ...((file !== first || hides(config, config.hidden, file.path, each.name)) && { isHidden: true as const }),
         }));
       const inputs = [...file.inputs, ...stubs.map(({ path }) => path)];
-      const isSolved = config.hasSolution || solutionFolder !== undefined || solved.includes(file.script.digest);
+      const isSolved = config.hasSolution || solutionFolders.length > 0 || solved.includes(file.script.digest);
       const script = { ...file.script, ...(isSolved && { isSolved }) };
-      return { ...file, script, lab, scenarios, inputs, isOwn, labFolder: realPath(labFolder), solutionFolder };
+      return { ...file, script, lab, scenarios, inputs, isOwn, labFolder: realPath(labFolder), solutionFolders };
     });
   });
 }
@@ -89,7 +91,7 @@ function solutionIn(labFolder: string): string | undefined {
 function stubsIn(folder: string): { path: string; way: string; digest: string }[] {
   if (!lstatSync(folder, { throwIfNoEntry: false })?.isDirectory()) return [];
   return folderTree(folder)
-    .files.filter((path) => /\.[cm]?[jt]s$/.test(path))
+    .files.filter((path) => /\.([cm]?[jt]s|go)$/.test(path))
     .sort()
     .map((path) => ({
       path: realPath(path),

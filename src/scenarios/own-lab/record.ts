@@ -47,10 +47,17 @@ export function labRecordsIn(files: readonly ScenarioFile[]): LabRecord[] {
   return groupsOf(files, ({ lab }) => lab?.name).flatMap((own) => (own[0].lab ? labRecord(own[0].lab, own) : []));
 }
 
-export function entryOf({ name, nodes, clerk, stubs }: DeclaredLab): LabEntry {
+export function entryOf({ name, languages = ['typescript'], nodes, clerk, stubs }: DeclaredLab): LabEntry {
+  const makers = groupsOf([...Object.values(nodes), ...(clerk ? [clerk] : [])], ({ make }) => make).map(
+    (programs) => [programs[0].make, [...new Set(programs.flatMap(({ methods = [] }) => methods))]] as const,
+  );
   return {
     name,
-    exports: [...new Set([...Object.values(nodes), ...(clerk ? [clerk] : [])].map(({ make }) => make))],
+    exports: makers.map(([make]) => make),
+    languages,
+    makers: Object.fromEntries(makers),
+    // Each node is a process, which nobody asks to stop.
+    testerYear: 2026,
     programs: { [PROGRAM]: { module: 'lab-node', factory: 'labNodeProgram' } },
     stubs,
     assignment: 'instructions',

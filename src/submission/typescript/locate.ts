@@ -23,9 +23,8 @@ type Lab = Pick<LabEntry, 'name' | 'stubs'>;
 export function isStub(path: string, { name, stubs }: Lab): boolean {
   const { [`${name}.ts`]: main, ...others } = stubs ?? { [`${name}.ts`]: stubDigest(stubPath(name)) };
   const isSame = (file: string, digest: string | undefined): boolean => Boolean(digest) && stubDigest(file) === digest;
-  return (
-    isSame(path, main) && Object.entries(others).every(([way, digest]) => isSame(join(dirname(path), way), digest))
-  );
+  const scripts = Object.entries(others).filter(([way]) => !way.endsWith('.go'));
+  return isSame(path, main) && scripts.every(([way, digest]) => isSame(join(dirname(path), way), digest));
 }
 
 /** Comments and formatting do not count. Empty for a file that cannot be a stub. */

@@ -9,6 +9,7 @@ import { askScript } from '../../sandbox/sandboxed-script.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { cachedBuild } from '../cached-build.ts';
 import { LAB_ENTRIES } from '../lab-entries.ts';
+import { requireLanguage } from '../languages.ts';
 import { type LabBundle, LoadedSubmission } from '../loaded-submission.ts';
 import type { LoadOptions, Places, Sign, Stub, Submission, SubmissionKind } from '../submission.ts';
 import { unfinishedBuild } from '../unfinished-build.ts';
@@ -166,6 +167,7 @@ export class TypeScriptSubmission implements Submission {
     const { entries = {}, isHandedIn = false } = this.#places;
     const bundles = new Map<string, LabBundle>();
     for (const entry of labs) {
+      requireLanguage(entry, 'typescript');
       const request = {
         folder: this.folder,
         entry,

@@ -1,5 +1,5 @@
 import { groupsOf } from '../../base/group-by.ts';
-import type { LabPart, LabRule, LabTestOptions } from '../../sdk/lab.ts';
+import type { LabPart, LabRule, LabTestOptions, Language } from '../../sdk/lab.ts';
 import type { ScenarioOptions } from '../../sdk/scenario.ts';
 import type { QuotedLine } from './root-cause.ts';
 
@@ -34,6 +34,7 @@ export function lineOfKey({ keyLines = {} }: ScenarioScript, keys: readonly stri
 export interface DeclaredLab {
   name: string;
   title: string;
+  languages?: readonly Language[];
   nodes: Readonly<Record<string, { make: string; methods?: readonly string[]; count: number }>>;
   clerk?: { make: string; methods?: readonly string[] };
   model?: { initial: unknown; isPerKey?: boolean; onlyAppends?: boolean; reads?: readonly [string, ...unknown[]][] };

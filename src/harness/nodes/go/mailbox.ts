@@ -46,6 +46,8 @@ export const FIELD = {
   roots: 22,
   /** `BootConfig.traits`. */
   traits: 23,
+  /** 1: the program shows its state to invariants. */
+  showsState: 24,
 } as const;
 
 /** Fields of the mailbox have eight bytes, of which the lower four are used. */

@@ -60,6 +60,15 @@ func (d *decoder) token() string {
 }
 
 func (d *decoder) str() string {
+	if !IsPlainJSON {
+		return d.packed()
+	}
+	text, length := node.Unquote(d.text[d.at:])
+	d.at += length
+	return text
+}
+
+func (d *decoder) packed() string {
 	start := d.at
 	d.at++
 	for d.text[d.at] != '"' {
@@ -75,6 +84,9 @@ func (d *decoder) skip() {
 		switch c := d.text[d.at]; c {
 		case '"':
 			for d.at++; d.text[d.at] != '"'; d.at++ {
+				if d.text[d.at] == '\\' {
+					d.at++
+				}
 			}
 		case '{', '[':
 			depth++
@@ -160,7 +172,7 @@ func (d *decoder) decode(v reflect.Value) {
 	case reflect.Struct:
 		if infoOf(v.Type()).isMarshaler {
 			d.expect(`"`, v)
-			refuseFor(labgob.Unmarshal([]byte(d.str()), v))
+			refuseFor(labgob.Unmarshal([]byte(d.packed()), v))
 			return
 		}
 		d.expect("{", v)
@@ -255,7 +267,7 @@ func (d *decoder) count() int {
 func (d *decoder) decodeSlice(v reflect.Value) {
 	if v.Type().Elem().Kind() == reflect.Uint8 {
 		d.expect(`"`, v)
-		s := d.str()
+		s := d.packed()
 		if len(s) > v.Cap() {
 			v.SetBytes([]byte(s))
 			return
@@ -293,12 +305,20 @@ func (d *decoder) decodeSlice(v reflect.Value) {
 
 // decodeMap makes a map also when it is empty: only a field that is nil stays nil.
 func (d *decoder) decodeMap(v reflect.Value) {
-	d.expect("[n", v)
+	if isObject(v.Type()) {
+		d.expect("{n", v)
+	} else {
+		d.expect("[n", v)
+	}
 	if v.IsNil() {
 		v.Set(reflect.MakeMap(v.Type()))
 	}
 	if d.text[d.at] == 'n' {
 		d.token()
+		return
+	}
+	if d.take('{') {
+		d.decodeObject(v)
 		return
 	}
 	d.take('[')

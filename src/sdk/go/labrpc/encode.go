@@ -26,6 +26,9 @@ func encode(b []byte, v reflect.Value) []byte {
 		b = append(encodeFloat(append(b, '['), real(v.Complex())), ',')
 		return append(encodeFloat(b, imag(v.Complex())), ']')
 	case reflect.String:
+		if IsPlainJSON {
+			return append(b, node.Quote(v.String())...)
+		}
 		return node.AppendPacked(b, v.String())
 	case reflect.Ptr:
 		if v.IsNil() {
@@ -134,6 +137,9 @@ func encodeMap(b []byte, v reflect.Value) []byte {
 		return append(b, "null"...)
 	}
 	const refusal = "gob: encodeReflectValue: nil element"
+	if isObject(v.Type()) {
+		return encodeObject(b, v, refusal)
+	}
 	entries := make([]string, 0, v.Len())
 	for _, key := range v.MapKeys() {
 		entry := append(encodeElement([]byte{'['}, key, refusal), ',')

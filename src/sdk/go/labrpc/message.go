@@ -115,7 +115,7 @@ func infoOf(t reflect.Type) *structInfo {
 		info = &structInfo{isMarshaler: labgob.IsMarshaler(t), omitsZero: labgob.OmitsZero(t)}
 		for i := 0; i < t.NumField(); i++ {
 			if f := t.Field(i); labgob.IsSent(f) {
-				info.fields = append(info.fields, field{i, `"` + string(f.Name[0]|0x20) + f.Name[1:] + `":`})
+				info.fields = append(info.fields, field{i, keyOf(f.Name, info.fields)})
 			} else if kind := f.Type.Kind(); f.PkgPath != "" && kind != reflect.Chan && kind != reflect.Func {
 				info.unexported |= 1 << uint(i)
 			}

@@ -62,7 +62,7 @@ func Object(json string) map[string]interface{} {
 func valueAt(json string, at int) (interface{}, int) {
 	switch json[at] {
 	case '"':
-		text, length := unquote(json[at:])
+		text, length := Unquote(json[at:])
 		return text, at + length
 	case '[':
 		values := []interface{}{}
@@ -81,7 +81,7 @@ func valueAt(json string, at int) (interface{}, int) {
 			if json[at] == ',' {
 				at++
 			}
-			name, length := unquote(json[at:])
+			name, length := Unquote(json[at:])
 			fields[name], at = valueAt(json, at+length+1)
 		}
 		return fields, at + 1
@@ -100,8 +100,8 @@ func valueAt(json string, at int) (interface{}, int) {
 	return number, at
 }
 
-// unquote reads the JSON string that a text begins with. It returns the string and its length in the text.
-func unquote(json string) (string, int) {
+// Unquote reads the JSON string that a text begins with. It returns the string and its length in the text.
+func Unquote(json string) (string, int) {
 	end := strings.IndexAny(json[1:], `"\`) + 1
 	if json[end] == '"' {
 		return json[1:end], end + 1

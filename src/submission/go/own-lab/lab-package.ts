@@ -1,0 +1,55 @@
+import { statSync } from 'node:fs';
+import { join } from 'node:path';
+import { LabsError } from '../../../base/errors.ts';
+import { shownPath } from '../../../base/paths.ts';
+import type { LabEntry } from '../../../testkit/lab-test/lab-entry.ts';
+import { requireLanguage } from '../../languages.ts';
+import type { LabBundle } from '../../loaded-submission.ts';
+import type { LoadOptions, Stub } from '../../submission.ts';
+import { stubDigest } from '../../typescript/locate.ts';
+import { GoStackMap } from '../go-stack-map.ts';
+import type { GoModule, OwnLabTarget } from '../go-target.ts';
+import { loadGo } from '../load-go.ts';
+import { goFiles } from '../source-files.ts';
+
+/** Builds the package of a lecturer's lab, which has the lab's name. @throws LabsError if it is absent, or does not build. */
+export async function labPackageBundle(
+  { root, moduleFolder, localModules }: GoModule,
+  lab: LabEntry,
+  { showFrom = process.cwd(), sandbox, onWait, ...form }: LoadOptions,
+): Promise<LabBundle> {
+  const { name, makers } = lab;
+  requireLanguage(lab, 'go');
+  if (makers === undefined || filesOf(root, name).length === 0) {
+    throw new LabsError('no-entry', `there is no Go package ${shownPath(join(root, name))} for the lab '${name}'`, {
+      hint: 'each lab is a folder with its name, beside go.mod',
+    });
+  }
+  const target: OwnLabTarget = {
+    kind: 'own-lab',
+    root,
+    moduleFolder,
+    ...(localModules && { localModules }),
+    main: name,
+    makers,
+  };
+  const built = await loadGo(target, name, sandbox, onWait, form);
+  return { ...built, readMap: () => new GoStackMap(root, showFrom, built.inputs) };
+}
+
+/** The place to start, if a lab's package has no other code than its stubs. */
+export function labPackageStub(root: string, { name, stubs = {} }: LabEntry): Stub | undefined {
+  const files = filesOf(root, name);
+  const isStub = (file: string): boolean => stubs[`${name}/${file}`] === stubDigest(join(root, name, file));
+  return files.length > 0 && files.every(isStub) ? { path: join(root, name) } : undefined;
+}
+
+export function labPackageChangedAtMs(root: string, { name }: LabEntry): number {
+  const timeOf = (file: string): number => statSync(join(root, name, file), { throwIfNoEntry: false })?.mtimeMs ?? 0;
+  return Math.max(0, ...filesOf(root, name).map(timeOf));
+}
+
+function filesOf(root: string, lab: string): string[] {
+  const isFolder = statSync(join(root, lab), { throwIfNoEntry: false })?.isDirectory();
+  return isFolder ? goFiles(join(root, lab)).filter((file) => !file.endsWith('_test.go')) : [];
+}
