@@ -67,6 +67,10 @@ export class StepEffects implements EffectSink {
     return () => this.#crashPoints.delete(point);
   }
 
+  removeCrashPoints(): void {
+    this.#crashPoints.clear();
+  }
+
   send(to: number, rpcId: number, method: string, args: string): boolean {
     const target = this.#world.nodes[to];
     if (target === undefined) throw new ProtocolViolation(`a message to node ${to}, which does not exist`);

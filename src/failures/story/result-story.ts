@@ -1,7 +1,7 @@
 import { groupsOf, uniqueBy } from '../../base/group-by.ts';
 import { showTimes } from '../../base/show-number.ts';
 import type { Evidence } from '../../testkit/lab-test/failure.ts';
-import type { IllegalResult, NamedCall } from '../../testkit/lab-test/observations/calls.ts';
+import type { NamedCall, SuspectResult } from '../../testkit/lab-test/observations/calls.ts';
 import { isSameText } from '../../testkit/lab-test/observations/queries.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedMessage } from '../../testkit/lab-test/observed-run/run-record.ts';
@@ -21,6 +21,22 @@ const CHANGES_FIRST = 3;
 /** A history moves times that coincide by some microseconds. */
 const DRIFT_MS = 1;
 
+/** What is proved of a result. Of two that differ, or of those in a cycle, no single one need be the wrong one. */
+const FLAWS = {
+  wrong: { title: 'before the wrong result', text: (result, call) => `gets the wrong result ${result} from ${call}` },
+  early: { title: 'before the early return', text: (_, call) => `returns from ${call}, which had to wait` },
+  diverged: {
+    title: 'before the final reads',
+    text: (result, call) => `gets ${result} from ${call}, unlike another clerk`,
+  },
+  anomalous: {
+    title: 'of the anomaly',
+    text: (result, call) => `gets ${result} from ${call}, which completes the anomaly`,
+  },
+} satisfies Record<string, { title: string; text(result: string, call: string): string }>;
+
+type Flaw = keyof typeof FLAWS;
+
 /** An item as JSON, which is empty if the result has no wrong one, and its changes on the servers. */
 interface Stored {
   item: string;
@@ -31,8 +47,9 @@ interface Stored {
 export function resultStory(
   run: RecordedRun,
   code: ParsedCode | undefined,
-  seen: IllegalResult,
+  seen: SuspectResult,
   answer: Evidence | undefined,
+  flaw: Flaw,
 ): Story | undefined {
   const read = operationAt(run, seen);
   if (read?.end === undefined) return undefined;
@@ -52,7 +69,7 @@ export function resultStory(
     code && times < rightTimes && turn === undefined ? ignoredRow(run, requests, changes, item) : undefined;
   const origin = turn ? rowOf(turn) : (ignored ?? answerRow(run, read, answer, { item, changes }));
   const others = changes.filter((each) => each !== turn).map(rowOf);
-  const last = endRow(run, read, until);
+  const last = endRow(run, read, until, flaw);
   const calls = earlier.map((each) => callRow(run, each));
   const rows = [
     last,
@@ -63,7 +80,7 @@ export function resultStory(
     ...others,
   ];
   return {
-    title: item === '' ? 'The operations before the wrong result' : `The history of ${item}`,
+    title: item === '' ? `The operations ${FLAWS[flaw].title}` : `The history of ${item}`,
     rows: uniqueBy([...rows, callRow(run, read, false)], ({ event }) => event),
     keyEvents: [
       ...calls.slice(-1).map((row) => keyEventOf(run, row, 'before')),
@@ -92,9 +109,9 @@ function callRow(run: RecordedRun, { node, method, args, call, end, value }: Ope
   return { event: call, node, text: `calls ${showCall(method, run.value(args))}${tellsEnd ? ending : ''}` };
 }
 
-function endRow(run: RecordedRun, { node, method, args, value }: Operation, event: number): StoryRow {
+function endRow(run: RecordedRun, { node, method, args, value }: Operation, event: number, flaw: Flaw): StoryRow {
   const result = shorten(run.value(value), RESULT_CHARS);
-  return { event, node, text: `gets the wrong result ${result} from ${showCall(method, run.value(args))}` };
+  return { event, node, text: FLAWS[flaw].text(result, showCall(method, run.value(args))) };
 }
 
 /** The answer that has ended the wrong read. */

@@ -8,6 +8,10 @@ import type { Story } from './story.ts';
 export function storyOf({ run, failure, code }: Facts): Story | undefined {
   const { observation, evidence, kind } = failure;
   const checked = evidence.at(-1);
-  if (observation?.kind === 'illegal-result') return resultStory(run, code, observation, checked);
+  if (observation?.kind === 'illegal-result')
+    return resultStory(run, code, observation, checked, observation.allowed.length > 0 ? 'wrong' : 'early');
+  if (observation?.kind === 'diverged-reads') return resultStory(run, code, observation, checked, 'diverged');
+  if (observation?.kind === 'anomaly')
+    return observation.last && resultStory(run, code, observation.last, checked, 'anomalous');
   return checked && kind === 'safety' && raisedAt(failure) ? stateStory(run, code, checked) : undefined;
 }

@@ -12,25 +12,27 @@ import {
 } from '../../testkit/fault-points/small-workload.ts';
 import type { PreparedTest, ShortRuns } from '../../testkit/lab-test/lab-test.ts';
 import { someOf } from '../../testkit/search/draws.ts';
+import { AddedRun, type AddedTest } from './added-run.ts';
 import { ruleOf } from './record.ts';
-import { type AddedTest, Workload } from './workload.ts';
+import { ruleOfAddedTests } from './specified-rules.ts';
 
 const RUNS = 60;
 /** Most designs have noticed by then that a node is gone. */
 const FAILOVER_MS = 2_000;
 
 interface OwnWorkload extends SmallWorkload {
-  own: Workload;
+  own: AddedRun;
 }
 
 /** A few operations without faults, which come before the short runs. */
 export function prepareCalm(world: World, test: AddedTest): PreparedTest {
-  const workload = new Workload(world, test);
+  const workload = new AddedRun(world, test);
   const { cluster } = workload;
   const run = async (): Promise<void> => {
     await workload.begin();
-    await cluster.soon(Promise.all([1, 2].map(() => workload.operate(cluster.clerk(), 3))));
+    await workload.soon(Promise.all([1, 2].map(() => workload.operate(cluster.clerk(), 3))));
     await workload.readBack();
+    await workload.end();
   };
   return { ...workload.observed, run };
 }
@@ -40,7 +42,7 @@ export function everyPoint(test: AddedTest): ShortRuns {
   const messageFaults = MESSAGE_FAULTS.filter((fault) => fault !== lateRequest || test.faults.duplicates !== false);
   return atEveryPoint<OwnWorkload>({
     what: 'a clerk makes an operation',
-    property: ruleOf(test.lab, 'linearizability'),
+    property: ruleOf(test.lab, ruleOfAddedTests(test.lab)),
     workload: (run) => smallWorkload(run, test),
     faults: [...messageFaults, ISOLATION, crashOf('sender', test), crashOf('receiver', test)],
     runs: RUNS,
@@ -48,7 +50,7 @@ export function everyPoint(test: AddedTest): ShortRuns {
 }
 
 function smallWorkload(run: PointRun, test: AddedTest): OwnWorkload {
-  const own = new Workload(run.world, test);
+  const own = new AddedRun(run.world, test);
   const { cluster, mortal } = own;
   const clerk = cluster.clerk();
   const rival: DrawnEvent = {
@@ -83,8 +85,8 @@ function smallWorkload(run: PointRun, test: AddedTest): OwnWorkload {
       await own.begin();
       // In some labs, the first operation decides everything.
       const count = run.random.pick([0, 0, 1, 3]);
-      await cluster.soon(own.operate(clerk, count));
-      await cluster.soon(own.operate(veteran, Math.min(count, 1)));
+      await own.soon(own.operate(clerk, count));
+      await own.soon(own.operate(veteran, Math.min(count, 1)));
     },
     async act(reach) {
       let isActing = true;
@@ -92,8 +94,11 @@ function smallWorkload(run: PointRun, test: AddedTest): OwnWorkload {
       await own.operate(clerk);
       isActing = false;
     },
-    soon: (calls) => cluster.soon(calls),
-    readBack: () => own.readBack(),
+    soon: (calls) => own.soon(calls),
+    async readBack() {
+      await own.readBack();
+      await own.end();
+    },
   };
   return workload;
 }

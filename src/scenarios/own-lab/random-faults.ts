@@ -6,17 +6,16 @@ import { Nemesis } from '../../testkit/search/nemesis.ts';
 import { type Aim, CRASH_POINT_MS, type SearchFault } from '../../testkit/search/search-faults.ts';
 import { Calls } from '../../testkit/search/services/calls.ts';
 import { disturb, drawLosses } from '../../testkit/search/services/rounds.ts';
-import { type AddedTest, Workload } from './workload.ts';
+import { AddedRun, type AddedTest } from './added-run.ts';
+import { UNDER_WAY_MS } from './workload.ts';
 
 /** The checker has to try the orders of the operations with the lab's own model. */
 const OPERATIONS_MAX = 40;
-/** A slow link or a reordered reply holds up a message for so long after the end of its round. */
-const UNDER_WAY_MS = 2_200;
 
 /** Rounds of the search's faults. After each round all calls must return, and the model must explain their results. */
 export function prepareRandomFaults(world: World, test: AddedTest): PreparedTest {
   const { duplicates = true, recoveryMs } = test.faults;
-  const workload = new Workload(world, test);
+  const workload = new AddedRun(world, test);
   const { cluster, mortal } = workload;
   const draws = new Draws(world);
   const { random } = draws;
@@ -95,10 +94,11 @@ export function prepareRandomFaults(world: World, test: AddedTest): PreparedTest
       const crashesOne = recoveryMs !== undefined && mortal.length > 0 && random.chance(0.5);
       await (crashesOne ? crashOne(random.pick([0, recoveryMs])) : mixFaults());
       workload.restartCrashed();
-      await cluster.soon(calls.returned());
+      await workload.soon(calls.returned());
       if (recoveryMs === undefined && random.chance(0.3)) cluster.restart(...mortal);
       await workload.readBack();
     }
+    await workload.end();
   }
 
   return { ...workload.observed, run: () => calls.during(play()) };

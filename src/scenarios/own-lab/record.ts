@@ -2,13 +2,13 @@ import { known } from '../../base/assert.ts';
 import { groupsOf } from '../../base/group-by.ts';
 import { Contract, type Rule } from '../../contract/contract.ts';
 import { NETWORK } from '../../contract/network.ts';
-import { linearizability } from '../../contract/services.ts';
 import type { LabRecord } from '../../labs/lab-record.ts';
 import type { LabRule } from '../../sdk/lab.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import type { DeclaredLab, ScenarioFile } from '../../testkit/lab-test/user-scenario.ts';
 import { scriptedTest } from '../scripted-test.ts';
 import type { OUR_RULES } from './definition.ts';
+import { modelRules } from './specified-rules.ts';
 
 /** The name of the one program that runs every node of a lecturer's lab. */
 export const PROGRAM = 'labNode';
@@ -21,7 +21,6 @@ const RULES: Record<(typeof OUR_RULES)[number], LabRule<unknown>> = {
     hint: 'a lost request or reply is not retried; a node waits for one that is down',
   },
   'complete-values': { sentence: 'a result or a state has every field that the lab reads' },
-  linearizability: { sentence: linearizability.sentence },
 };
 
 /** The number of seeds in a part that names none. */
@@ -67,7 +66,7 @@ export function entryOf({ name, languages = ['typescript'], nodes, clerk, stubs 
 
 function contractOf(lab: DeclaredLab): Contract {
   const contract = new Contract(lab.name, lab.title, [NETWORK]);
-  const all: NonNullable<DeclaredLab['rules']> = { ...RULES, ...lab.rules };
+  const all: NonNullable<DeclaredLab['rules']> = { ...RULES, ...modelRules(lab), ...lab.rules };
   for (const [id, { sentence, kind = 'safety', isMinor, hint }] of Object.entries(all)) {
     const facts = { ...(isMinor && { isMinor }), ...(hint !== undefined && { hint }) };
     contract.rule(id, { kind, sentence, course: lab.title, ...facts });

@@ -1,21 +1,33 @@
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { isPaused } from '../../harness/obstacles/majority.ts';
+import type { Network } from '../../sdk/scenario.ts';
 import type { DeclaredLab, UserScenario } from '../../testkit/lab-test/user-scenario.ts';
 import { jsonOf } from '../expect-value.ts';
 import { Mistake } from '../mistake.ts';
-import type { Setup } from '../play/context.ts';
+import { SCENARIO_MS, type Setup } from '../play/context.ts';
 import type { Call, Driver } from '../play/driver.ts';
 import { absentValue, brokenBy } from '../play/verdicts.ts';
 import { nodes as anyNodes, expose } from '../verbs/expose.ts';
 import { CHECKED_OPERATIONS, oneAtATime } from '../verbs/lab-verbs.ts';
 import { setupOf } from '../verbs/setup.ts';
+import { randomVerbs } from '../verbs/simulation-verbs.ts';
 import { OwnCluster } from './cluster.ts';
 import { LabCode } from './lab-code.ts';
 import { ruleOf } from './record.ts';
+import { Workload } from './workload.ts';
+import { workloadVerbs } from './workload-verbs.ts';
 
 /** The cluster of a test that a lecturer has written. */
 export function ownLabSetup(driver: Driver, lab: DeclaredLab, options: UserScenario['options']): Setup {
   const cluster = new OwnCluster(driver.world, lab, new LabCode(driver), options);
+  const setup = setupAround(driver, new Workload(cluster, driver.strict('random', randomVerbs(driver.world, 'draws'))));
+  return { ...setup, blame: (words) => brokenBy(ruleOf(lab, options.rule), words, cluster.lastSeen()) };
+}
+
+/** The verbs of a lecturer's lab, for a test or for a final check. */
+export function setupAround(driver: Driver, workload: Workload): Setup {
+  const { cluster } = workload;
+  const { lab } = cluster;
   const setup = setupOf(driver, {
     cluster,
     groups: [cluster.servers],
@@ -33,22 +45,34 @@ export function ownLabSetup(driver: Driver, lab: DeclaredLab, options: UserScena
   async function perform(call: Call, node: SimNode, args: string): Promise<unknown> {
     const answer = cluster.call(node, { method: call.verb, args });
     const lastingFault = () => (isPaused(node) ? `${node.spec.name} is paused` : undefined);
-    const result = await waits.patiently(call, { attempt: () => cluster.soon(answer, node), lastingFault });
-    if (node.spec.isClient && cluster.history.completed <= CHECKED_OPERATIONS) cluster.expectLinearizable();
+    if (node.spec.isClient) void workload.occupy(node, answer);
+    const result = await cluster.soon(answer, {
+      nodes: [node],
+      patiently: (attempt) => waits.patiently(call, { attempt, lastingFault }),
+      // The test cannot count on this call to end its faults.
+      onBlocked: () => void waits.deadlines.set(call, Number.NEGATIVE_INFINITY),
+    });
+    if (node.spec.isClient && cluster.history.completed <= CHECKED_OPERATIONS) cluster.expectSpecified();
     return (
       result &&
       driver.fromStudent({ kind: 'result', returned: { node: node.spec.name, method: call.verb, args, result } })
     );
   }
 
+  const turns = new Map<SimNode, ReturnType<typeof oneAtATime>>();
+  function exclusively<Result>(clerk: SimNode, call: Call, operation: () => Promise<Result>): Promise<Result> {
+    const turn = turns.get(clerk) ?? oneAtATime(clerk.spec.name);
+    turns.set(clerk, turn);
+    return turn(call, operation);
+  }
+
   function remote(node: SimNode, methods: readonly string[] = []): object {
     const { name, isClient } = node.spec;
-    const exclusively = oneAtATime(name);
     const verbOf = (method: string) =>
       driver.wait(method, (call, ...given: unknown[]) => {
         if (!node.isAlive) throw new Mistake(`${method}() asks ${name}, which is down`, 'check isRunning first');
         const args = jsonOf(given, `the arguments of ${method}()`);
-        return isClient ? exclusively(call, () => perform(call, node, args)) : perform(call, node, args);
+        return isClient ? exclusively(node, call, () => perform(call, node, args)) : perform(call, node, args);
       });
     return handles.add(node, Object.fromEntries(methods.map((method) => [method, verbOf(method)])));
   }
@@ -57,15 +81,23 @@ export function ownLabSetup(driver: Driver, lab: DeclaredLab, options: UserScena
     kind,
     Object.freeze(all.map((node) => remote(node, lab.nodes[kind]?.methods))),
   ]);
-  const verbs = {
+  const verbs: object = {
     ...setup.verbs,
     // A clerk may play a part in the protocol, as a proposer does.
     ...expose(setup.context, cluster, { pause: { takesAll: anyNodes, gives() {} }, resume: { takesAll: anyNodes } }),
+    ...workloadVerbs({
+      context: setup.context,
+      workload,
+      limitMs: setup.limitMs ?? SCENARIO_MS,
+      heal: (setup.verbs as Network).heal,
+      verbs: () => driver.strict('the cluster', verbs),
+      exclusively,
+    }),
     nodes: driver.strict('nodes', Object.fromEntries(nodes)),
     clerk: driver.action(() => {
       if (!lab.clerk) throw new Mistake('the lab has no clerk', "add the key 'clerk' to its definition");
       return remote(cluster.clerk(), lab.clerk.methods);
     }),
   };
-  return { ...setup, verbs, blame: (words) => brokenBy(ruleOf(lab, options.rule), words, cluster.lastSeen()) };
+  return { ...setup, verbs };
 }

@@ -1,84 +1,132 @@
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import type { World } from '../../harness/world.ts';
-import type { Faults, Random } from '../../sdk/lab.ts';
-import type { PreparedTest } from '../../testkit/lab-test/lab-test.ts';
-import { type DeclaredLab, raisedAt, type UserScenario } from '../../testkit/lab-test/user-scenario.ts';
-import { Driver } from '../play/driver.ts';
-import type { OpenRealm } from '../protocol.ts';
-import { randomVerbs } from '../verbs/simulation-verbs.ts';
-import { OwnCluster } from './cluster.ts';
-import { type Input, inputOf, LabCode } from './lab-code.ts';
-
-/** One of the tests that `labs` adds to a lecturer's lab. */
-export interface AddedTest {
-  scenario: UserScenario;
-  lab: DeclaredLab;
-  faults: Faults<Record<string, unknown>>;
-  openRealm: OpenRealm;
-}
+import type { Random } from '../../sdk/lab.ts';
+import type { OwnCluster, Waiting } from './cluster.ts';
+import { type Input, inputOf, type Sequence } from './lab-code.ts';
+import { expectConverged } from './model/expect-converged.ts';
+import { ruleOf } from './record.ts';
+import { rulesWith } from './specified-rules.ts';
 
 /** The number of drawn operations that take the place of a model's `reads`. */
 const LAST_OPERATIONS = 6;
+/** A slow link or a reordered reply holds up a message for so long after the end of its fault. */
+export const UNDER_WAY_MS = 2_200;
 
-/** One run of an added test: clerks make the operations that the lab's model draws. */
+/** Clerks make the operations that the lab's model draws, and in the end its reads. */
 export class Workload {
   readonly cluster: OwnCluster;
-  /** The nodes that may crash. */
-  readonly mortal: readonly SimNode[];
-  readonly observed: Pick<PreparedTest, 'judge' | 'stats' | 'leaveScenario'>;
   readonly #random: Random;
-  readonly #open: () => void;
-  readonly #recoveryMs: number | undefined;
+  /** What each busy clerk is doing. */
+  readonly #running = new Map<SimNode, Promise<unknown>>();
+  #pausing = 0;
   #drawn = 0;
 
-  constructor(world: World, { scenario, lab, faults, openRealm }: AddedTest) {
-    const driver = new Driver(world, scenario);
-    const cluster = new OwnCluster(world, lab, new LabCode(driver));
+  constructor(cluster: OwnCluster, random: Random) {
     this.cluster = cluster;
-    this.mortal = (faults.crash ?? []).flatMap((kind) => cluster.kinds.get(kind) ?? []);
-    this.#random = driver.strict('random', randomVerbs(world));
-    this.#open = () => driver.load(openRealm);
-    this.#recoveryMs = faults.recoveryMs;
-    this.observed = {
-      judge: () => cluster.expectLinearizable(),
-      stats: () => cluster.statsWith(cluster.servers.length, cluster.history.completed),
-      async leaveScenario(failure) {
-        const placed = await driver.leave(failure);
-        // An added test has no lines, so only a failure that the lab's code has raised has one.
-        return { failure: placed && raisedAt(placed) ? placed : failure, findings: [] };
-      },
-    };
+    this.#random = random;
   }
 
-  /** Loads the lab, and lets its nodes get ready. */
-  begin(): Promise<void> {
-    this.#open();
-    return this.recover();
+  /** Makes so many draws. A clerk that the model still keeps waiting makes none. */
+  operate(clerk: SimNode, count: number = 1): Promise<unknown> {
+    return this.#running.has(clerk) ? Promise.resolve() : this.occupy(clerk, this.#operate(clerk, count));
   }
 
-  /** Gives a design that survives only one crash at a time what it needs before the next one. */
-  async recover(): Promise<void> {
-    if (this.#recoveryMs !== undefined) await this.cluster.sleep(this.#recoveryMs);
+  /** Counts a clerk as busy until this has ended. */
+  occupy<Result>(clerk: SimNode, work: Promise<Result>): Promise<Result> {
+    const release = () => this.#running.delete(clerk);
+    this.#running.set(clerk, work);
+    work.then(release, release);
+    return work;
   }
 
-  async operate(clerk: SimNode, count: number = 1): Promise<void> {
-    for (let left = count; left > 0; left--) await this.cluster.call(clerk, this.#draw());
+  /**
+   * Waits for the work of clerks, or until nothing more can happen: a `take` may wait for ever at an empty queue.
+   *
+   * @param isOver false if the test may still let such a call go on.
+   * @throws PropertyViolated if a call takes too long.
+   */
+  soon(work: Promise<unknown>, waiting: Waiting = {}, isOver = (): boolean => true): Promise<unknown> {
+    let giveUp: (value?: unknown) => void;
+    const blocked = new Promise((resolve) => {
+      giveUp = resolve;
+    });
+    const onBlocked = (): void => void (this.#pausing === 0 && isOver() && giveUp());
+    return this.cluster.soon(Promise.race([work, blocked]), { ...waiting, onBlocked });
   }
 
-  restartCrashed(): void {
-    this.cluster.restart(...this.mortal.filter(({ isAlive }) => !isAlive));
+  /** Waits for all busy clerks. */
+  rest(): Promise<unknown> {
+    return this.soon(Promise.all(this.#running.values()));
   }
 
   /** @throws PropertyViolated unless a new clerk gets results that fit the model. */
   async readBack(): Promise<void> {
     const { cluster } = this;
+    const { model } = cluster.lab;
+    if (model === undefined) return;
     const clerk = cluster.clerk();
-    const reads = cluster.lab.model?.reads?.map(inputOf) ?? Array.from({ length: LAST_OPERATIONS }, () => this.#draw());
-    for (const read of reads) await cluster.soon(cluster.call(clerk, read));
-    cluster.expectLinearizable();
+    if (model.reads) for (const read of model.reads) await this.#read(clerk, inputOf(read));
+    else await this.soon(this.operate(clerk, LAST_OPERATIONS));
+    cluster.expectSpecified();
   }
 
-  #draw(): Input {
-    return this.cluster.code.draw(this.#random, `v${++this.#drawn};`);
+  /**
+   * Makes the checks that need all faults to have ended.
+   *
+   * @param verbs makes the cluster that a rule's `finalCheck` gets.
+   */
+  async checkFinally(verbs: () => object): Promise<void> {
+    const { cluster } = this;
+    const { lab, code } = cluster;
+    const convergesInMs = lab.model?.convergesInMs;
+    const ids = rulesWith('finalCheck', lab);
+    if (convergesInMs === undefined && ids.length === 0) return;
+    await cluster.sleep(UNDER_WAY_MS + (convergesInMs ?? 0));
+    if (convergesInMs !== undefined) await this.#expectConvergence();
+    for (const id of ids) await code.checkFinally(id, verbs(), ruleOf(lab, id), () => cluster.lastSeen());
+    cluster.expectSpecified();
+  }
+
+  /** A clerk may keep to the server with its own number, so there are at least as many clerks as servers of a kind. */
+  async #expectConvergence(): Promise<void> {
+    const { cluster } = this;
+    const { lab, clerks, kinds } = cluster;
+    const earlier = cluster.calls;
+    while (clerks.length < Math.max(2, ...[...kinds.values()].map(({ length }) => length))) cluster.clerk();
+    for (const read of lab.model?.reads ?? []) {
+      const inputs = clerks.map(() => inputOf(read));
+      await Promise.all(clerks.map((clerk, at) => this.#read(clerk, inputs[at]!)));
+      cluster.expectSpecified();
+      const reads = cluster.calls.filter(({ input }) => inputs.includes(input));
+      expectConverged(reads, earlier, lab);
+    }
+  }
+
+  async #read(clerk: SimNode, read: Input): Promise<void> {
+    if (!this.#running.has(clerk))
+      await this.soon(this.occupy(clerk, this.cluster.call(clerk, read)), { nodes: [clerk] });
+  }
+
+  async #operate(clerk: SimNode, count: number): Promise<void> {
+    const { cluster } = this;
+    for (let left = count; left > 0; left--) {
+      const drawn = cluster.code.draw(this.#random, `v${++this.#drawn};`);
+      await (typeof drawn === 'function' ? this.#follow(clerk, drawn) : cluster.call(clerk, drawn));
+    }
+  }
+
+  /** A sequence always runs to its end, so that no clerk keeps a lock. */
+  async #follow(clerk: SimNode, next: Sequence): Promise<void> {
+    const { cluster } = this;
+    for (let step = next(); step !== undefined; ) {
+      if (typeof step === 'number') {
+        this.#pausing++;
+        await cluster.sleep(step);
+        this.#pausing--;
+        step = next();
+      } else {
+        const result = await cluster.call(clerk, step);
+        step = result === undefined ? undefined : next({ node: clerk.spec.name, ...step, result }, cluster.lastSeen());
+      }
+    }
   }
 }

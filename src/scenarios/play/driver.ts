@@ -1,5 +1,6 @@
 import { shownLine } from '../../base/shown-text.ts';
 import type { World } from '../../harness/world.ts';
+import type { Words } from '../../testkit/lab-test/observations/queries.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import type { ScenarioLine, ScenarioScript, UserScenario } from '../../testkit/lab-test/user-scenario.ts';
 import { loopGuard, Mistake } from '../mistake.ts';
@@ -33,6 +34,8 @@ export class Driver {
   blameValue: ((absent: AbsentValue) => Error) | undefined;
   readonly #scenario: UserScenario;
   readonly #countCall: () => void;
+  /** Present while a lab's final check runs. */
+  #blame: ((words: Words) => Error) | undefined;
   #isOver = false;
   #isInStep = false;
   #endedAt: ScenarioLine | undefined;
@@ -73,6 +76,23 @@ export class Driver {
   load(openRealm: OpenRealm): void {
     this.#reject = (error) => this.world.scheduler.scheduleTask(0, () => this.abort(error));
     this.#load(openRealm);
+  }
+
+  /** Runs a lab's final check, whose assertions hold after any faults. A failure ends the run directly. */
+  check(code: unknown, verbs: object, blame: (words: Words) => Error): Promise<void> {
+    this.#blame = blame;
+    return new Promise((resolve) => {
+      this.bridge.enter('play', code, verbs, () => {
+        this.#blame = undefined;
+        resolve();
+        this.world.wakeDriver();
+      });
+    });
+  }
+
+  /** The end of a run in which an assertion or a condition has failed. */
+  failedAssertion(words: Words): Error {
+    return this.#blame?.(words) ?? failedAssertion(this.world, words);
   }
 
   /** Closes the realm, and adds the scenario's line to the run's failure. */
@@ -199,8 +219,8 @@ export class Driver {
     else if (expected === undefined) this.end(new Mistake(message, hint), line);
     else
       this.end(
-        failedAssertion(this.world, {
-          message: quoting('the test’s assertion', message),
+        this.failedAssertion({
+          message: quoting(this.#blame ? 'the final check' : 'the test’s assertion', message),
           expected,
           actual,
           hint: hint || undefined,

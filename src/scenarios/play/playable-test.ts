@@ -15,11 +15,10 @@ import type { OpenRealm } from '../protocol.ts';
 import { sourceOf } from '../realms/load-script.ts';
 import { openVmRealm } from '../realms/vm-realm.ts';
 import { setupOf } from '../verbs/setup.ts';
-import type { Context, Setup } from './context.ts';
+import { type Context, SCENARIO_MS, type Setup } from './context.ts';
 import { Driver } from './driver.ts';
 import { afterUnmetCondition, brokenScenario, doubtfulScenario, isAssertion, SCENARIO_WORKS } from './verdicts.ts';
 
-const SCENARIO_MS = 300_000;
 /** As in the course's tests. */
 const MAX_RAFT_STATE = 1_000;
 

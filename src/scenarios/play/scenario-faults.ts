@@ -45,12 +45,18 @@ export class ScenarioFaults {
     const cluster = this.#cluster;
     cluster.faults.mayOmit = () => false;
     if (this.#smallerSides().length > 0) cluster.connectAll();
+    this.repairServers();
+    endObstacles(cluster.world, [], cluster.faults);
+    for (const filter of this.#filters.added) filter.onlyWatch();
+  }
+
+  /** Ends the crashes, the pauses, and the changes of links and clocks. */
+  repairServers(): void {
+    const cluster = this.#cluster;
     if (this.canRestart) cluster.restart(...this.#crashed());
     cluster.resume(...this.groups.flat().filter(isPaused));
     this.repairLinks();
     for (const server of this.#skewed()) cluster.setClock(server, 1);
-    endObstacles(cluster.world, [], cluster.faults);
-    for (const filter of this.#filters.added) filter.onlyWatch();
   }
 
   repairLinks(): void {

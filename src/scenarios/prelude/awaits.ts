@@ -114,8 +114,13 @@ export class Awaits {
     return this.#misuse ?? (loose && unawaited(loose));
   }
 
-  complaintAtEnd(): Complaint | undefined {
-    const loose = this.#calls.find(({ isAwaited }) => !isAwaited);
+  get callCount(): number {
+    return this.#calls.length;
+  }
+
+  /** @param callsBefore those that were made before the function began. */
+  complaintAtEnd(callsBefore: number): Complaint | undefined {
+    const loose = this.#calls.slice(callsBefore).find(({ isAwaited }) => !isAwaited);
     return loose && unawaited(loose);
   }
 

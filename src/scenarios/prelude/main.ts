@@ -18,6 +18,8 @@ const { stringify } = JSON;
 
 const PURE = 'its answer must follow from its arguments; `draw` gets random numbers as its first argument';
 
+const isGenerator = (value: unknown): value is Generator => Object(value)[Symbol.toStringTag] === 'Generator';
+
 /** @param send the only object of the simulator in this realm. The script must never reach it. */
 export function createPrelude(send: (text: string) => string, script: () => void): Prelude {
   const awaits = new Awaits();
@@ -55,8 +57,9 @@ export function createPrelude(send: (text: string) => string, script: () => void
     },
     play(body: (cluster: unknown) => unknown, cluster: unknown, finish: () => void) {
       hasBegun = true;
+      const callsBefore = awaits.callCount;
       const onReturn = (): void => {
-        const complaint = awaits.complaintAtEnd();
+        const complaint = awaits.complaintAtEnd(callsBefore);
         if (complaint === undefined) finish();
         else complain(complaint);
       };
@@ -74,7 +77,8 @@ export function createPrelude(send: (text: string) => string, script: () => void
         const value = code(...args);
         if (evaluation.mistake) throw evaluation.mistake;
         if (value instanceof Promise) throw new Mistake('an invariant or a model waits', 'remove `async`');
-        return [value];
+        // Only functions can be called from outside.
+        return [isGenerator(value) ? (result: unknown) => value.next(result) : value];
       } catch (error) {
         return awaits.complaintAbout(evaluation.mistake ?? error, { isOutsideOfBody: true });
       } finally {

@@ -5,7 +5,6 @@ import { ANSWER_MS } from '../../testkit/servers/await-answer.ts';
 import { expectValue } from '../expect-value.ts';
 import { Mistake } from '../mistake.ts';
 import type { Context } from '../play/context.ts';
-import { failedAssertion } from '../play/verdicts.ts';
 import { ScenarioPromise } from '../realms/bridge.ts';
 
 const POLL_MS = 10;
@@ -43,7 +42,7 @@ export function simulationVerbs(context: Context, lastingFault: () => string | u
         const doubt = bridge.enter('doubt', condition, call);
         const failure = Array.isArray(doubt)
           ? new Mistake(String(doubt[0]), String(doubt[1]))
-          : failedAssertion(world, { message, expected: '', actual: '' });
+          : driver.failedAssertion({ message, expected: '', actual: '' });
         const attempt = async (): Promise<void> => {
           const ms = Math.max(withinMs, ANSWER_MS);
           if (!(await within(world, ms, new Promise((resolve) => poll(condition, world.nowMs + ms, resolve)))))
@@ -90,8 +89,8 @@ function stepWaiter(world: World): () => Promise<void> {
   return () => new Promise((resolve) => waiting.push(resolve));
 }
 
-export function randomVerbs(world: World): Random {
-  const stream = world.stream('scenario');
+export function randomVerbs(world: World, name: string = 'scenario'): Random {
+  const stream = world.stream(name);
   return {
     int(min, max) {
       expectValue(Number.isInteger(min) && Number.isInteger(max) && min <= max, 'a minimum and a maximum', [min, max]);

@@ -30,6 +30,8 @@ export function lineOfKey({ keyLines = {} }: ScenarioScript, keys: readonly stri
   return known === undefined ? undefined : keyLines[known];
 }
 
+type Check = 'invariant' | 'finalCheck';
+
 /** A call of `defineLab()`, without its functions. */
 export interface DeclaredLab {
   name: string;
@@ -37,8 +39,17 @@ export interface DeclaredLab {
   languages?: readonly Language[];
   nodes: Readonly<Record<string, { make: string; methods?: readonly string[]; count: number }>>;
   clerk?: { make: string; methods?: readonly string[] };
-  model?: { initial: unknown; isPerKey?: boolean; onlyAppends?: boolean; reads?: readonly [string, ...unknown[]][] };
-  rules?: Readonly<Record<string, Omit<LabRule<unknown>, 'invariant'> & { invariant?: unknown }>>;
+  model?: {
+    initial?: unknown;
+    steps?: object;
+    isPerKey?: boolean;
+    onlyAppends?: boolean;
+    mayWait?: readonly string[];
+    level?: string | readonly string[];
+    convergesInMs?: number;
+    reads?: readonly [string, ...unknown[]][];
+  };
+  rules?: Readonly<Record<string, Omit<LabRule<unknown>, Check> & { [Key in Check]?: unknown }>>;
   parts: Readonly<Record<string, LabPart<Record<string, unknown>>>>;
   limits?: { testMs?: number };
   /** As in a `LabEntry`. Only the lab's folder tells them. */

@@ -19,20 +19,23 @@ export function excuseWaiting(world: World, ms: number): void {
  * the shorter limit here is a further check.
  *
  * @param late makes the failure from the limit that has passed.
+ * @param excuse may give a value in place of that failure.
  */
 export async function awaitAnswer<T>(
   world: World,
   promise: Promise<T>,
   late: (withinMs: number) => PropertyViolated,
+  excuse?: () => { value: T } | undefined,
 ): Promise<T> {
   const sinceMs = world.nowMs;
   const done = promise.then((value) => ({ value }));
   const leftMs = () => (excusedUntilMs.get(world) ?? 0) - world.nowMs;
   let prompt = await within(world, ANSWER_MS, done);
   while (prompt === undefined && leftMs() > 0) prompt = await within(world, Math.ceil(leftMs()), done);
+  prompt ??= excuse?.();
   if (prompt !== undefined) return prompt.value;
   beyondCourse(world, 'further check', () => {
-    throw timedOut(world, late(ANSWER_MS), () => awaitAnswer(world, promise, late));
+    throw timedOut(world, late(ANSWER_MS), () => awaitAnswer(world, promise, late, excuse));
   });
   const { virtualMs } = world.budget.limits;
   const slow = await within(world, Math.max(0, Math.floor(virtualMs - world.nowMs)), done);

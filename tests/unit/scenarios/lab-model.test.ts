@@ -10,15 +10,15 @@ const LIST = {
 
 /** A lab with this model, and its checker. */
 function labWith(model, steps, maxSteps = 20_000) {
-  const lab = { name: 'log', title: 'A log', nodes: {}, parts: {}, model };
+  const lab = { name: 'log', title: 'A log', nodes: {}, parts: {}, model: { ...model, steps } };
   const law = new OnlyAppends();
-  const step = (before, input) => {
+  const outcomes = (before, input) => {
     const { state, result } = steps[input.method](JSON.parse(before), ...JSON.parse(input.args));
     const outcome = { state: JSON.stringify(state), result: JSON.stringify(result) };
     if (model.onlyAppends) law.expectStep(before, input, outcome);
-    return outcome;
+    return [outcome];
   };
-  return { lab, checker: new HistoryChecker(lab, { step }, maxSteps) };
+  return { lab, checker: new HistoryChecker(lab, { outcomes }, maxSteps) };
 }
 
 const call = (clerk, callAt, [method, ...args], result = null) => ({
@@ -93,11 +93,11 @@ describe('five clerks push four items each, and one reads', () => {
 });
 
 test('a checker that runs out of steps blames no right result, and omits no allowed one without saying so', () => {
-  const lab = { name: 'sum', title: 'A sum', nodes: {}, parts: {}, model: { initial: 0 } };
+  const lab = { name: 'sum', title: 'A sum', nodes: {}, parts: {}, model: { initial: 0, steps: {} } };
   const code = {
-    step(before, { args }) {
+    outcomes(before, { args }) {
       const sum = String(Number(before) + JSON.parse(args)[0]);
-      return { state: sum, result: sum };
+      return [{ state: sum, result: sum }];
     },
   };
   const metadata = { event: 1, node: { id: 0, spec: { name: 'server' } } };

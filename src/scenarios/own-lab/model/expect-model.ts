@@ -1,5 +1,11 @@
 import { showNumber } from '../../../base/show-number.ts';
-import { evidence, Inconclusive, PropertyViolated, type Sighting } from '../../../testkit/lab-test/failure.ts';
+import {
+  type Evidence,
+  evidence,
+  Inconclusive,
+  PropertyViolated,
+  type Sighting,
+} from '../../../testkit/lab-test/failure.ts';
 import { anomalyIn } from '../../../testkit/lab-test/observations/anomalies.ts';
 import type { NamedCall } from '../../../testkit/lab-test/observations/calls.ts';
 import { cut } from '../../../testkit/lab-test/observations/queries.ts';
@@ -9,7 +15,7 @@ import type { Call, HistoryChecker } from './history-checker.ts';
 import { miscountedItem } from './miscounted-item.ts';
 
 /** People do not read more operations or results than this. */
-const SHOWN_MAX = 5;
+export const SHOWN_MAX = 5;
 
 /**
  * @param calls the metadata of each one that has returned is the {@link Sighting} of its answer.
@@ -33,8 +39,9 @@ export function expectModel(
   const conviction = checker.convict(calls);
   if (conviction === undefined) throw new PropertyViolated(rule, anomalyIn([], 'no-order'));
   const { wrong, earlier, allowed, isComplete } = conviction;
-  const { clientId, input, output = '' } = wrong;
-  const { miscount, write } = miscountedItem(output, allowed, earlier, lab.model?.isPerKey ? 1 : 0) ?? {};
+  const { output = '' } = wrong;
+  const keys = lab.model?.isPerKey ? 1 : 0;
+  const { miscount, write } = (allowed.length > 0 && miscountedItem(output, allowed, earlier, keys)) || {};
   const concerned = write ? [write] : earlier.toSorted((a, b) => a.callAt - b.callAt).slice(-SHOWN_MAX);
   const shown = allowed.slice(0, SHOWN_MAX).map(cut);
   throw new PropertyViolated(rule, {
@@ -44,10 +51,15 @@ export function expectModel(
     result: cut(output),
     allowed: isComplete && allowed.length <= SHOWN_MAX ? shown : [...shown, '…'],
     ...(miscount && { miscount }),
-    evidence: [evidence('consequence', wrong.metadata as Sighting, `ends the ${input.method} of ${clientId}`)],
+    evidence: [answerOf(wrong)],
   });
 }
 
-function named({ clientId, input, callAt }: Call): NamedCall & { atMs: number } {
+/** The step that has ended a call. */
+export function answerOf({ clientId, input, metadata }: Call): Evidence {
+  return evidence('consequence', metadata as Sighting, `ends the ${input.method} of ${clientId}`);
+}
+
+export function named({ clientId, input, callAt }: Call): NamedCall & { atMs: number } {
   return { node: String(clientId), method: input.method, args: cut(input.args), atMs: callAt };
 }

@@ -147,10 +147,9 @@ function showMiscount({ item, times, rightTimes }: Miscount): string {
     : `a result that has ${item} ${often(times)} instead of ${often(rightTimes)}`;
 }
 
-/** A result that no order of the operations explains. `earlier` are the calls that it concerns, and `atMs` is the time of a call. */
-export type IllegalResult = ReturnedCall & {
+/** A result in a history that breaks a specification. `earlier` are the calls that it concerns, and `atMs` is the time of a call. */
+export type SuspectResult = ReturnedCall & {
   atMs: number;
-  allowed: readonly string[];
   earlier: readonly (NamedCall & { atMs: number })[];
   miscount?: Miscount;
 };
@@ -186,10 +185,15 @@ export const CALLS = {
   /** `allowed`: the right results, as JSON. */
   'wrong-result': WRONG_RESULT,
 
-  'illegal-result': kind<IllegalResult>({
+  /** No order of the operations explains it. Without an allowed result, the call had to wait. */
+  'illegal-result': kind<SuspectResult & { allowed: readonly string[] }>({
     words: (seen) => ({
       ...WRONG_RESULT.words(seen),
       ...(seen.miscount && { message: `${aCall(seen.method)} returned ${showMiscount(seen.miscount)}` }),
+      ...(seen.allowed.length === 0 && {
+        message: `${aCall(seen.method)} returned although it had to wait`,
+        expected: 'no result until another operation lets it go on',
+      }),
     }),
     holdsIn: WRONG_RESULT.holdsIn,
   }),

@@ -15,6 +15,7 @@ import { LOGS } from './logs.ts';
 import { cut, type Kind, ROUNDING_MS, type Words } from './queries.ts';
 import { REPLICATION } from './replication.ts';
 import { SHARDS } from './shards.ts';
+import { SPECIFICATIONS } from './specifications.ts';
 import { VOTES } from './votes.ts';
 
 /** The closed list of what a check can report. Reports and run folders have these names. */
@@ -29,6 +30,7 @@ export const KINDS = {
 
   ...ANOMALIES,
   ...KEY_VALUE,
+  ...SPECIFICATIONS,
 
   ...COUNTER,
 

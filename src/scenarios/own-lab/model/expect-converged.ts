@@ -1,0 +1,37 @@
+import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
+import { cut } from '../../../testkit/lab-test/observations/queries.ts';
+import type { DeclaredLab } from '../../../testkit/lab-test/user-scenario.ts';
+import { ruleOf } from '../record.ts';
+import { answerOf, named, SHOWN_MAX } from './expect-model.ts';
+import type { Call } from './history-checker.ts';
+import { canonicalJson } from './key-among.ts';
+import { miscountedItem } from './miscounted-item.ts';
+
+/**
+ * @param reads the same operation of several clerks.
+ * @param earlier the calls before the final reads.
+ * @throws PropertyViolated if two of the reads have different results.
+ */
+export function expectConverged(reads: readonly Call[], earlier: readonly Call[], lab: DeclaredLab): void {
+  const results = reads.flatMap((read) =>
+    read.output === undefined ? [] : { read, json: canonicalJson(JSON.parse(read.output)), output: read.output },
+  );
+  const sizeOf = (json: string): number => (json === 'null' ? 0 : json.length);
+  // The shortest result most likely lacks something that the longest one has.
+  const [short, ...others] = results.sort((a, b) => sizeOf(a.json) - sizeOf(b.json));
+  const long = others.findLast(({ json }) => json !== short?.json);
+  if (short === undefined || long === undefined) return;
+  const { args } = short.read.input;
+  const key = JSON.stringify(JSON.parse(args)[0]);
+  const onKey = earlier.filter(({ input }) => key === undefined || input.args.includes(key));
+  const found = miscountedItem(short.output, [long.output], onKey, 0);
+  throw new PropertyViolated(ruleOf(lab, 'convergence'), {
+    kind: 'diverged-reads',
+    ...named(short.read),
+    result: cut(short.output),
+    other: { ...named(long.read), result: cut(long.output) },
+    earlier: (found ? [found.write] : onKey.slice(-SHOWN_MAX)).map(named),
+    ...(found && { miscount: found.miscount }),
+    evidence: [answerOf(short.read)],
+  });
+}

@@ -1,0 +1,31 @@
+// Results that the level of a lecturer's lab forbids, or its demand for convergence.
+
+import { type ReturnedCall, returnsOf, type SuspectResult, showReturn } from './calls.ts';
+import { isCut, kind } from './queries.ts';
+
+export const SPECIFICATIONS = {
+  /** `reason` and `witness` are those of `labs check`. `last` is the call that has completed the anomaly. */
+  anomaly: kind<{ level: string; anomaly: string; reason: string; witness: readonly string[]; last?: SuspectResult }>({
+    words: ({ level, anomaly, reason, witness }) => ({
+      message: `the clerks’ results violate ${level} (${anomaly})`,
+      expected: '',
+      actual: [reason, ...(witness.length > 1 ? ['witness, with times in ms:', ...witness] : [])].join('\n'),
+    }),
+    holdsIn: ({ last }, run) => last === undefined || returnsOf(last, run).length > 0,
+  }),
+
+  'diverged-reads': kind<SuspectResult & { other: ReturnedCall }>({
+    words: ({ other, ...seen }) => ({
+      message: `${seen.node} and ${other.node} still read different values after the faults have ended`,
+      expected: 'the same result for every clerk',
+      actual: [
+        showReturn(seen),
+        showReturn(other),
+        ...(seen.miscount?.times === 0 ? [`the first result lacks ${seen.miscount.item}`] : []),
+      ].join('\n'),
+    }),
+    holdsIn: ({ other, ...seen }, run) =>
+      (isCut(seen.result) || seen.result !== other.result) &&
+      [seen, other].every((read) => returnsOf(read, run).length > 0),
+  }),
+};

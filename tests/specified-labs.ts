@@ -1,0 +1,52 @@
+import { readFileSync } from 'node:fs';
+import { afterAll, expect } from 'vitest';
+import { packagePath } from '../src/base/package-path.ts';
+import { TestRunner } from '../src/execution/test-runner.ts';
+import { entryOf } from '../src/scenarios/own-lab/record.ts';
+import { scenarioTest } from '../src/scenarios/with-scenarios.ts';
+import { TypeScriptSubmission } from '../src/submission/typescript/typescript-submission.ts';
+import { compile } from './user-scenarios.ts';
+
+/** Small labs with one specification each: `locks`, `bag`, `bank` and `gossip`. */
+export const FOLDER = packagePath('tests', 'fixtures', 'specified-labs');
+
+type Edit = readonly [find: string, replace: string];
+
+export function labText(lab: string, [find, replace]: Edit = ['', '']): string {
+  const text = readFileSync(`${FOLDER}/${lab}.ts`, 'utf8');
+  expect(text).toContain(find);
+  return text.replace(find, replace);
+}
+
+interface Play {
+  /** An added test. By default, a test with the body is played. */
+  name?: string;
+  body?: string;
+  /** Of the lab. */
+  change?: Edit;
+  /** Of the solution, by default in the lab's module. */
+  bug?: readonly [...Edit, file?: string];
+  seed?: number;
+}
+
+/** Makes a function that plays a test of these labs. */
+export function specifiedLabs() {
+  const runners = new Map<string, TestRunner>();
+  afterAll(() => Promise.all([...runners.values()].map((runner) => runner.close())));
+  return async (labName: string, { name = 'mine', body = '', change, bug, seed = 1 }: Play) => {
+    const imports = "import { ok, deepEqual } from 'node:assert/strict';";
+    const own = `${imports}lab.test('main/mine', async (cluster) => {\n${body}\n});`;
+    const { script, scenarios, lab, message } = await compile(labText(labName, change) + own);
+    expect(message).toBeUndefined();
+    const key = `${labName} ${bug}`;
+    if (!runners.has(key)) {
+      const patches = bug ? [{ file: bug[2] ?? `${labName}.ts`, find: bug[0], replace: bug[1] }] : [];
+      const submission = await new TypeScriptSubmission(`${FOLDER}/solution`, {}).load([entryOf(lab)], { patches });
+      const limits = { memoryMb: 512, stepCpuMs: 3000, cpuS: 120 };
+      runners.set(key, new TestRunner({ submission, limits, consoleFd: undefined }));
+    }
+    const declared = scenarios.find((each) => each.name === `${labName}/main/${name}`);
+    const test = scenarioTest({ ...declared, script: { ...script, isSolved: true }, lab, points: 1 });
+    return (await runners.get(key).grade({ test, seed })).run;
+  };
+}
