@@ -76,13 +76,12 @@ export function notBegun(
   const sameCode = sameCodeOptions(options);
   // Options may lead to the code of another year than `labs help` finds here.
   const year = (options.course ?? options.config ?? options.submission) ? ['--course', config.course.id] : [];
-  const hasInstructions = submission.language !== 'Go';
   return {
     plannedRuns: stubs.flatMap(({ own }) => own),
     hasStopped: stubs.some(({ isPart }) => isPart),
     notes: stubs.map(({ note }) => note),
     next: stubs.slice(0, 1).flatMap(({ id, entry }) => [
-      ...(hasInstructions
+      ...(submission.language !== 'Go' || entry.assignment === 'instructions'
         ? [
             {
               command: ['labs help', entry.name, ...(entry.assignment ? [] : year)].join(' '),

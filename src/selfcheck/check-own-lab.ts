@@ -1,18 +1,28 @@
+import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { LabsError } from '../base/errors.ts';
+import { realPath } from '../base/paths.ts';
+import { temporaryFolder } from '../base/temporary-folder.ts';
 import type { LoadedConfig } from '../config/load-config.ts';
 import { type PlanRequest, withSeeds } from '../execution/plan.ts';
 import { runPlan } from '../execution/run-plan.ts';
 import type { ScheduleRules } from '../execution/schedule/rules.ts';
-import type { SourcePatch } from '../submission/source-patch.ts';
+import type { Language } from '../sdk/lab.ts';
+import { LabModule } from '../submission/go/own-lab/lab-module.ts';
+import type { LoadedSubmission } from '../submission/loaded-submission.ts';
+import { type SourcePatch, writePatched } from '../submission/source-patch.ts';
 import { TypeScriptSubmission } from '../submission/typescript/typescript-submission.ts';
+import type { LabEntry } from '../testkit/lab-test/lab-entry.ts';
 import type { LabTest } from '../testkit/lab-test/lab-test.ts';
 import { VERDICTS, type Verdict, verdictOn } from '../verdict/points.ts';
 import type { FinishedRun } from '../verdict/run-result.ts';
 import type { OwnBug } from './read-lab-bugs.ts';
 
-/** A lecturer's lab. */
+/** A lecturer's lab in one of its languages. */
 export interface CheckedLab {
+  name: string;
+  language: Language;
+  /** It has the solution and the stubs. */
   folder: string;
   tests: readonly LabTest[];
   bugs: readonly OwnBug[];
@@ -54,7 +64,7 @@ export async function* checkOwnLab(lab: CheckedLab, options: CheckOptions, isOnl
   async function play(code: 'solution' | 'stubs', tests: readonly LabTest[], how: Play): Promise<FinishedRun[]> {
     const { id, seeds = options.seeds, patches = [], rules = {} } = how;
     const entries = [...new Set(tests.map(({ entry }) => entry))];
-    const submission = await new TypeScriptSubmission(join(lab.folder, code), {}).load(entries, { patches });
+    const submission = await load(join(lab.folder, code), lab.language, entries, patches);
     const plannedRuns = withSeeds(tests, { course, seed: 1, seeds }).map((each) =>
       how.rehearsesChecker && each.seed === 1 ? { ...each, variation: { rehearsesChecker: true } } : each,
     );
@@ -94,6 +104,21 @@ export async function* checkOwnLab(lab: CheckedLab, options: CheckOptions, isOnl
     const problems = caught ? [] : firstOfEachTest(runs, ['undecided']).map(describeRun);
     yield { id, isOk: caught !== undefined, summary, problems };
   }
+}
+
+/** Go's compiler reads its files from the disk, so it gets a patched copy. */
+function load(
+  folder: string,
+  language: Language,
+  entries: LabEntry[],
+  patches: SourcePatch[],
+): Promise<LoadedSubmission> {
+  if (language === 'typescript') return new TypeScriptSubmission(folder, {}).load(entries, { patches });
+  if (patches.length === 0) return new LabModule(folder).load(entries);
+  const copy = realPath(temporaryFolder('labs-bug-'));
+  cpSync(folder, copy, { recursive: true, dereference: true });
+  writePatched(copy, patches);
+  return new LabModule(copy).load(entries);
 }
 
 function firstOfEachTest(runs: readonly FinishedRun[], verdicts: readonly Verdict[]): FinishedRun[] {

@@ -91,7 +91,9 @@ export class UnitWorker {
     this.#runner ??= this.#start(await loading);
     const planned = plannedRunOfSpec(this.#code.spec, unit);
     // Only Go has a race detector.
-    const plannedRun = this.#built?.wording.hasGoNames ? planned : { ...planned, seeksRaces: false };
+    const isGo = Object.values(this.#built?.bundleFiles ?? {}).some(({ codePath }) => codePath.endsWith('.wasm'));
+    const canSeek = this.#built?.wording.hasGoNames || (isGo && !planned.test.entry.standalone);
+    const plannedRun = canSeek ? planned : { ...planned, seeksRaces: false };
     const runner = this.#runner;
     const beforeMs = runner.spent.ms;
     const { run } = await sparingDetector(plannedRun, (each) => graded(runner, each, unit.confirms));

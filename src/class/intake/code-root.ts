@@ -39,7 +39,9 @@ export function workspaceIn(files: Files): string | undefined {
 
 /** A lecturer's lab is handed out as a folder with `lab.ts` and `stubs`, which are not the student's code. */
 export function withoutHandedOutStubs(paths: readonly string[]): string[] {
-  const folders = paths.filter((path) => posix.basename(path) === 'lab.ts').map((path) => `${path.slice(0, -6)}stubs/`);
+  const folders = paths
+    .filter((path) => posix.basename(path) === 'lab.ts')
+    .flatMap((path) => ['stubs/', 'go/stubs/'].map((stubs) => path.slice(0, -6) + stubs));
   return paths.filter((path) => !folders.some((folder) => path.startsWith(folder)));
 }
 

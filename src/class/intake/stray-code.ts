@@ -1,12 +1,13 @@
 // The labs that a submission lacks where grading looks for them, and the files that may have their code.
 
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { basename, extname, join, relative, sep } from 'node:path';
 import { isOutside, realPath } from '../../base/paths.ts';
 import { findSubmission } from '../../submission/find-submission.ts';
 import { folderTree } from '../../submission/folder-tree.ts';
 import { isBegunGoFile } from '../../submission/go/begun-files.ts';
 import { findLabTree, folderOf } from '../../submission/go/go-target.ts';
+import { hasLabPackage } from '../../submission/go/own-lab/lab-package.ts';
 import { entryCalled } from '../../submission/lab-entries.ts';
 import { orNothing } from '../../submission/or-nothing.ts';
 import { changedModules, locateEntry, mayBeSolution } from '../../submission/typescript/locate.ts';
@@ -50,6 +51,7 @@ function hasLab(folder: string, lab: LabEntry, configured: GradeSpec['entries'])
   const places = modulePlaces(folder, configured);
   if (orNothing(() => locateEntry(places.folder, lab, places.entries[lab.name])) !== undefined) return true;
   const labTree = findLabTree(folder);
+  if (hasLabPackage(labTree?.root ?? folder, lab)) return existsSync(join(labTree?.moduleFolder ?? folder, 'go.mod'));
   const own = labTree && folderOf(labTree, lab.name);
   if (labTree === undefined || own === undefined) return false;
   return begunGoFiles(join(labTree.root, own), lab).some((file) => !isOutside(folder, file));

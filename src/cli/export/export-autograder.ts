@@ -149,7 +149,8 @@ async function autograderParts(
     allowsWeakerSandbox,
     tool: packTool({ isForGradedCourse: true, isForClass: true }),
     nodeVersion: MAINTAINED_NODE,
-    goVersion: pinnedGo(),
+    goVersion:
+      pinnedGo() ?? (config.course.tests.some(({ entry }) => entry.languages?.includes('go')) ? NEWEST_GO : undefined),
   };
 }
 

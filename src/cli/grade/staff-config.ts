@@ -98,16 +98,19 @@ function isWorkspace(folder: string, named: readonly string[]): boolean {
   const { submission = '.', entries = {}, handout, solution, labs, ...rest } = places.safeParse(config).data ?? {};
   const files = [...SIGNS.map(([file]) => file).filter((file) => file !== CONFIG_NAME), ...Object.values(entries)];
   const globs = [rest, ...Object.values(rest.assignments ?? {})].flatMap(({ studentFiles = [] }) => studentFiles);
-  const solutions = labs?.map((lab) => join(lab, 'solution')) ?? [];
+  const solutions = labs?.flatMap((lab) => [join(lab, 'solution'), join(lab, 'go', 'solution')]) ?? [];
   const all = [...named, ...[handout ?? [], solution ?? [], solutions].flat().map((place) => resolve(folder, place))];
   const others = all.filter((place) => isOutside(place, folder));
-  return [...new Set([folder, resolve(folder, submission)])].some(
-    (code) =>
-      files.some((file) => existsSync(resolve(code, file))) ||
-      [...looseCodeIn(code, globs), ...(labs ? modulesIn(code) : [])].some((path) =>
-        others.every((other) => isOutside(other, path)),
-      ),
-  );
+  const isSolution = (code: string) => solutions.some((place) => resolve(folder, place) === code);
+  return [...new Set([folder, resolve(folder, submission)])]
+    .filter((code) => !isSolution(code))
+    .some(
+      (code) =>
+        files.some((file) => existsSync(resolve(code, file))) ||
+        [...looseCodeIn(code, globs), ...(labs ? modulesIn(code) : [])].some((path) =>
+          others.every((other) => isOutside(other, path)),
+        ),
+    );
 }
 
 /** The places of code without fixed names: programs for Maelstrom, and a handout's files. A class lies deeper. */

@@ -14,7 +14,7 @@ interface Options {
   config?: string;
 }
 
-const OTHER_KINDS = ['course', 'go', 'vscode', 'ci', 'exampleClass'];
+const OTHER_KINDS = ['course', 'vscode', 'ci', 'exampleClass'];
 
 /** `labs init DIR` */
 export function initCommand(): Command {
@@ -23,7 +23,7 @@ export function initCommand(): Command {
     .argument('[dir]', 'folder to create; it may also be a repository without code')
     .usage('[options] <dir>')
     .option('--course <year>', 'year of the labs, such as 2026 (default: 2022)')
-    .option('--go', 'write Go instead of TypeScript, in the layout of the course’s handout')
+    .option('--go', 'write Go instead of TypeScript: the course’s handout, or the stubs of --lab')
     .option('--vscode', 'only add settings for VS Code to the folder that already has your code')
     .addOption(
       new Option('--ci', 'only add the workflow for GitHub to the repository that already has your code').conflicts([
@@ -41,7 +41,7 @@ export function initCommand(): Command {
       new Option(
         '--example-lab',
         'for staff: create a lab with its tests and solution, to start your own from',
-      ).conflicts([...OTHER_KINDS, 'lab']),
+      ).conflicts([...OTHER_KINDS, 'go', 'lab']),
     )
     .addOption(
       new Option('--lab <folder...>', 'for staff: create the students’ workspace for your labs').conflicts(OTHER_KINDS),
@@ -75,6 +75,7 @@ async function write(
   if (vscode) return (await import('./write-vscode-settings.ts')).writeVscodeSettings(folder);
   if (exampleClass) return (await import('./write-examples.ts')).writeExampleClass(folder);
   if (exampleLab) return (await import('./write-examples.ts')).writeExampleLab(folder);
-  if (lab) return (await import('./write-lab-workspace.ts')).writeLabWorkspace(folder, lab, config);
+  if (lab)
+    return (await import('./write-lab-workspace.ts')).writeLabWorkspace(folder, lab, { configPath: config, isGo: go });
   return (await import('./run-init.ts')).runInit(folder, { isGo: go === true, course });
 }

@@ -8,6 +8,7 @@ import { shellWord } from '../../base/shell-word.ts';
 import { readLabBugs } from '../../selfcheck/read-lab-bugs.ts';
 import { writePatched } from '../../submission/source-patch.ts';
 import { labsCommand } from '../labs-command.ts';
+import { addGoDeclarations } from './add-go-module.ts';
 import { addLabTypes } from './workspace-files.ts';
 
 /** Writes a lecturer's lab with three submissions, and returns the next steps. @throws LabsError unless the folder is empty. */
@@ -20,6 +21,7 @@ export function writeExampleLab(folder: string): string {
   makeEmptyFolder(folder);
   cpSync(packagePath('templates', 'lab'), folder, { recursive: true });
   addLabTypes(folder);
+  for (const module of ['stubs', 'solution']) addGoDeclarations(join(folder, 'pb', 'go', module));
   const handIn = (student: string, from: string, file = ''): void =>
     cpSync(join(folder, 'pb', from, file), join(folder, 'submissions', student, file), { recursive: true });
   handIn('ann', 'solution');

@@ -1,5 +1,8 @@
+import type { Language } from '../../sdk/lab.ts';
+
 export interface SelfcheckCommandOptions {
   course?: string;
+  language?: Language;
   seeds?: string;
   referenceSeeds: string;
   partSeeds?: string;

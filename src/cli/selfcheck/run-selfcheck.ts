@@ -3,11 +3,13 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import chalk from 'chalk';
 import { EXIT, LabsError } from '../../base/errors.ts';
+import { uniqueBy } from '../../base/group-by.ts';
 import { packagePath } from '../../base/package-path.ts';
 import { shownPath } from '../../base/paths.ts';
-import { noteNoEffect } from '../../base/print-notes.ts';
+import { noteNoEffect, printNotes } from '../../base/print-notes.ts';
 import { referencePath } from '../../base/reference-path.ts';
 import { suggest } from '../../base/suggest.ts';
+import { installedGo } from '../../class/executors/go-release.ts';
 import { loadSystemBugs } from '../../compare/system-bug.ts';
 import { type LoadedConfig, loadConfig } from '../../config/load-config.ts';
 import { partsCalled } from '../../config/names.ts';
@@ -18,6 +20,7 @@ import { RAFT_ENTRY } from '../../labs/raft/entry.ts';
 import { openConfig } from '../../plan/open-config.ts';
 import { parseCount, parseJobs } from '../../plan/parse-count.ts';
 import { progressPrinter } from '../../report/with-progress.ts';
+import type { Language } from '../../sdk/lab.ts';
 import {
   type Check,
   type CheckedLab,
@@ -32,6 +35,7 @@ import { bugsOf, type LabBug } from '../../selfcheck/planted-bug.ts';
 import { readLabBugs } from '../../selfcheck/read-lab-bugs.ts';
 import { type BugEntry, checkBug, loadSolution } from '../../selfcheck/selfcheck.ts';
 import type { Variant } from '../../selfcheck/variant.ts';
+import { folderFor, LANGUAGE_NAMES, languagesOf } from '../../submission/languages.ts';
 import type { LoadOptions } from '../../submission/submission.ts';
 import type { PlannedRun } from '../../verdict/run-result.ts';
 import { checkOutput, writeOutput } from '../output-file.ts';
@@ -42,6 +46,7 @@ export async function runSelfcheck(what: readonly string[], given: SelfcheckComm
   const here =
     given.course === undefined ? openConfig({ origins: { submissions: [] }, showFrom: process.cwd() }) : undefined;
   if (here?.scenarioFiles?.some(({ lab }) => lab)) return checkOwnLabs(what, here, given);
+  noteNoEffect(given.language, '--language', 'without labs of your own');
   const options = { seeds: '20', ...given };
   const config: LoadedConfig = { ...loadConfig(packagePath(), { course: options.course }), entries: {} };
   const { course } = config;
@@ -179,8 +184,8 @@ async function checkOwnLabs(
 ): Promise<number> {
   noteNoEffect(given.page, '--page', 'with labs of your own');
   noteNoEffect(given.partSeeds, '--part-seeds', 'with labs of your own');
-  const labs = labsOf(config);
-  const known = [...labs.values()].flatMap(({ bugs }) => bugs.map(({ id }) => id));
+  const labs = withoutAbsentGo(labsOf(config, given.language));
+  const known = labs.flatMap(({ bugs }) => bugs.map(({ id }) => id));
   const unknown = ids.find((id) => !known.includes(id));
   if (unknown !== undefined)
     throw new LabsError('unknown-bug', `no bugs.json of your labs has the id '${unknown}'`, {
@@ -195,10 +200,11 @@ async function checkOwnLabs(
   };
   const print = given.reporter === 'text' ? console.log : () => {};
   const width = Math.max(...['solution', ...known].map(({ length }) => length));
-  const checks: (Check & { lab: string })[] = [];
-  for (const [name, lab] of labs) {
+  const checks: (Check & { lab: string; language: Language })[] = [];
+  for (const lab of labs) {
+    const { name, language } = lab;
     const bugs = lab.bugs.filter(({ id }) => ids.length === 0 || ids.includes(id));
-    print(name);
+    print(language === 'typescript' ? name : `${name} in ${LANGUAGE_NAMES[language]}`);
     for await (const check of checkOwnLab({ ...lab, bugs }, options, ids.length > 0)) {
       print(`  ${check.isOk ? chalk.green('✓') : chalk.red('✗')} ${check.id.padEnd(width)}  ${check.summary}`);
       for (const problem of check.problems) print(`      ${problem}`);
@@ -206,7 +212,7 @@ async function checkOwnLabs(
         print(
           `      ${id} comes near the checker’s limit, so wrong code may get no verdict: read more often between its concurrent writes`,
         );
-      checks.push({ lab: name, ...check });
+      checks.push({ lab: name, language, ...check });
     }
   }
   const passed = checks.filter(({ isOk }) => isOk).length;
@@ -215,20 +221,35 @@ async function checkOwnLabs(
   return passed === checks.length ? EXIT.passed : EXIT.failed;
 }
 
-/** By their names. @throws LabsError for a lab without a solution or stubs, and for a wrong bugs.json. */
-function labsOf({ scenarioFiles = [], course }: LoadedConfig): Map<string, CheckedLab> {
-  const labs = new Map<string, CheckedLab>();
-  for (const { lab, labFolder: folder } of scenarioFiles) {
-    if (!lab || !folder) continue;
-    const missing = ['solution', 'stubs'].map((name) => join(folder, name)).find((path) => !existsSync(path));
-    if (missing !== undefined) {
-      throw new LabsError('bad-lab', `labs selfcheck needs the folder ${shownPath(missing)}`, {
-        hint: 'this command is for the authors of a lab: see `labs help own-lab`. Students run `labs test`',
-      });
-    }
+/** @throws LabsError for a lab without a solution or stubs, for a wrong bugs.json, and for a language that no lab has. */
+function labsOf({ scenarioFiles = [], course }: LoadedConfig, only: Language | undefined): CheckedLab[] {
+  const labs = uniqueBy(scenarioFiles, ({ labFolder }) => labFolder).flatMap(({ lab, labFolder }) => {
+    if (!lab || !labFolder) return [];
     const tests = course.tests.filter(({ entry }) => entry.name === lab.name);
     const ids = tests.map(({ id }) => id);
-    labs.set(lab.name, { folder, tests, bugs: readLabBugs(folder, ids) });
-  }
-  return labs;
+    const languages = languagesOf(lab).filter((language) => language === (only ?? language));
+    return languages.map((language) => {
+      const folder = folderFor(labFolder, language);
+      const missing = ['solution', 'stubs'].map((name) => join(folder, name)).find((path) => !existsSync(path));
+      if (missing !== undefined) {
+        throw new LabsError('bad-lab', `labs selfcheck needs the folder ${shownPath(missing)}`, {
+          hint: 'this command is for the authors of a lab: see `labs help own-lab`. Students run `labs test`',
+        });
+      }
+      return { name: lab.name, language, folder, tests, bugs: readLabBugs(folder, ids) };
+    });
+  });
+  if (labs.length > 0) return labs;
+  throw new LabsError('bad-option', `none of your labs has '${only}' among its languages`, {
+    hint: 'leave out --language',
+  });
+}
+
+/** Somebody who has only Node can still check a lab's other language. */
+function withoutAbsentGo(labs: readonly CheckedLab[]): readonly CheckedLab[] {
+  const others = labs.filter(({ language }) => language !== 'go');
+  const hasOther = ({ name }: CheckedLab): boolean => others.some((other) => other.name === name);
+  if (others.length === labs.length || !labs.every(hasOther) || installedGo() !== undefined) return labs;
+  printNotes('note', ['Go is not installed, so the code in Go is not checked']);
+  return others;
 }

@@ -1,5 +1,6 @@
 import { posix } from 'node:path';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
+import { digestOfCode } from '../typescript/locate.ts';
 
 /** The functions that the handout leaves empty, each with its file. */
 export function firstFunctionsOf(lab: LabEntry | undefined): { file: string; name: string }[] {
@@ -22,7 +23,14 @@ export function functionIn(source: string, name: string): { line: number; isEmpt
 
 /** True for a file of a lab's package in which one of the first functions has been written, wherever the file lies. */
 export function isBegunGoFile(path: string, source: string, lab: LabEntry): boolean {
-  if (lab.go === undefined || !/(?<!_test)\.go$/.test(path)) return false;
+  if (!/(?<!_test)\.go$/.test(path)) return false;
+  if (lab.makers !== undefined) {
+    const hasMaker = lab.exports.some((make) =>
+      new RegExp(String.raw`^func ${make}\(\w* ?lab\.Env\)`, 'im').test(source),
+    );
+    return hasMaker && !Object.values(lab.stubs ?? {}).includes(digestOfCode(source));
+  }
+  if (lab.go === undefined) return false;
   const own = /^\ufeff?package (\w+)/m.exec(source)?.[1]?.replace('shardmaster', 'shardctrler');
   const folders = [lab.go.until2024, lab.go.since2025].flatMap((each) => each?.folder ?? []);
   return firstFunctionsOf(lab).some(

@@ -29,8 +29,15 @@ export function isStub(path: string, { name, stubs }: Lab): boolean {
 
 /** Comments and formatting do not count. Empty for a file that cannot be a stub. */
 export function stubDigest(path: string): string {
-  const code = codeIn(path)?.replaceAll(/[\s;,'"]/g, '');
-  return code === undefined ? '' : createHash('sha256').update(code).digest('hex');
+  const code = codeIn(path);
+  return code === undefined ? '' : digestOfCode(code);
+}
+
+/** The same for the text of a file. */
+export function digestOfCode(text: string): string {
+  return createHash('sha256')
+    .update(text.replaceAll(/\/\/.*|[\s;,'"]/g, ''))
+    .digest('hex');
 }
 
 /**

@@ -26,7 +26,9 @@ function copyOfCourse(): string {
 test('the example has sound types, and its tests pass the solution and catch the stubs and every bug', () => {
   succeed(TSC, course);
   // Standard error has the progress, which depends on the machine's speed.
-  expect(succeed('labs selfcheck --reference-seeds 2 --jobs 1 2>/dev/null', course)).toMatchInlineSnapshot(`
+  expect(
+    succeed('labs selfcheck --language typescript --reference-seeds 2 --jobs 1 2>/dev/null', course),
+  ).toMatchInlineSnapshot(`
     "pb
       ✓ solution         passes 15 of 15 tests, in 30 runs
       ✓ stubs            fail 15 of 15 tests with points
@@ -107,7 +109,10 @@ test('selfcheck tells of a test that the solution fails, one that the stubs pass
   const patches = [{ file: 'protocol.ts', find: 'CALL_MS = 500', replace: 'CALL_MS = 400' }];
   const bugs = [{ id: 'harmless', title: 'calls end sooner', test: 'store/basic', patches }];
   writeFileSync(join(cwd, 'pb', 'bugs.json'), JSON.stringify(bugs));
-  const { exitCode, stdout } = await labs(['selfcheck', '--seeds', '1', '--reference-seeds', '1', '-j', '1'], { cwd });
+  const { exitCode, stdout } = await labs(
+    ['selfcheck', '--language', 'typescript', '--seeds', '1', '--reference-seeds', '1', '-j', '1'],
+    { cwd },
+  );
   expect(stdout).toMatchInlineSnapshot(`
     "pb
       ✗ solution  passes 16 of 17 tests, in 17 runs

@@ -35,7 +35,7 @@ function usesDeclarations(root: string): boolean {
 }
 
 /** A Go module with one package for each of a lecturer's labs. */
-class LabModule implements Submission {
+export class LabModule implements Submission {
   readonly language = 'Go';
   readonly courseId = undefined;
   /** A lab's seeds are the same in every language. */

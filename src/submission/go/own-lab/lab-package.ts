@@ -37,6 +37,10 @@ export async function labPackageBundle(
   return { ...built, readMap: () => new GoStackMap(root, showFrom, built.inputs) };
 }
 
+export function hasLabPackage(root: string, { name, makers }: LabEntry): boolean {
+  return makers !== undefined && filesOf(root, name).length > 0;
+}
+
 /** The place to start, if a lab's package has no other code than its stubs. */
 export function labPackageStub(root: string, { name, stubs = {} }: LabEntry): Stub | undefined {
   const files = filesOf(root, name);
