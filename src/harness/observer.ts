@@ -33,8 +33,8 @@ export interface Observer {
   onRequest?(node: SimNode, requestId: number, operation: string, args: string): void;
   /** The node's process ended by itself. */
   onExit?(node: SimNode, code: number): void;
-  /** A call of the node's own API has returned. */
-  onReturn?(node: SimNode, method: string, args: string, value: string, callId: number): void;
+  /** A call of the node's own API has returned. @param sinceMs the time of the call. */
+  onReturn?(node: SimNode, method: string, args: string, value: string, callId: number, sinceMs: number): void;
   /** All effects of a step have been carried out. @param told the event that the node was given. */
   onStepEnd?(node: SimNode, told: NodeEvent): void;
   /** A fault has been injected: one of `faults/registry.ts`. @param isRepair Does the fault only end others? */

@@ -33,13 +33,19 @@ export type FromStudent = { kind: 'result'; returned: Returned } | { kind: 'stat
 export type OurValue =
   | Primitive
   | { kind: 'undefined' }
-  | { kind: 'json'; text: string }
+  | { kind: 'json'; text: string; isOfMessage?: true }
   | FromStudent
   | { kind: 'known' | 'returned' | 'list'; id: number }
   | { kind: 'array'; items: OurValue[]; isFrozen: boolean }
   | { kind: 'function'; id: number; needsLine: boolean }
   | { kind: 'call'; id: number; verb: string }
-  | { kind: 'object'; id: number; noun: string; fields: [key: string, value: OurValue, isGetter: boolean][] };
+  | {
+      kind: 'object';
+      id: number;
+      noun: string;
+      isOfMessage?: true;
+      fields: [key: string, value: OurValue, isGetter: boolean][];
+    };
 
 /** A value of the scenario. `returned` is one of the simulator's own. The content of an `opaque` value stays behind. */
 export type TheirValue =

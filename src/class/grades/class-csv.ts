@@ -8,6 +8,7 @@ import { adjustmentLines } from './adjusted-points.ts';
 import { bonusOf, mayHaveBonus } from './bonus.ts';
 import type { ClassDocument, SubmissionGrade } from './class-document.ts';
 import { openReviews } from './open-reviews.ts';
+import { rankingsOf } from './rankings.ts';
 
 /** A column's cell in a student's row. */
 type CellOf = (grade: SubmissionGrade) => string | number | null | undefined;
@@ -61,6 +62,12 @@ function columnsOf(document: ClassDocument): Record<string, CellOf> {
     }),
     ...(remedies.size > 0 && { remedy: ({ id }) => remedies.get(id) }),
     ...(submissions.some(mayHaveBonus) && { bonus: ifGraded(bonusOf) }),
+    ...Object.fromEntries(
+      rankingsOf(document).map(({ title, places }): [string, CellOf] => {
+        const values = new Map(places.map(({ grade, measure }) => [grade, measure.value]));
+        return [shownText(title), (grade) => values.get(grade)];
+      }),
+    ),
   };
 }
 

@@ -2,6 +2,7 @@ import * as z from 'zod';
 import { ruleSchema } from '../../config/schema.ts';
 import type { TestReport } from '../../report/document.ts';
 import { reportSchema } from '../../report/schema.ts';
+import { measureSchema } from '../../testkit/lab-test/measure.ts';
 
 const text = z.string();
 const number = z.number();
@@ -85,6 +86,10 @@ const submission = z.object({
     .describe(
       'The part of `score` that comes from optional tests, or that the staff have added; absent without either.',
     ),
+  measures: z
+    .array(measureSchema.extend({ test: text }))
+    .exactOptional()
+    .describe('The means of the numbers that tests have reported, if they pass with every seed; absent without any.'),
   report: reportSchema.describe('Every run, as `labs test --reporter json` prints it, without real time.'),
 });
 

@@ -12,7 +12,7 @@ export function hasWithheldTests({ tests }: Pick<SubmissionGrade, 'tests'>): boo
 /** A grade without the withheld tests, and without all that would give them away: the score, and the sums and adjustments that include them. */
 export function studentView(grade: SubmissionGrade): SubmissionGrade {
   if (!hasWithheldTests(grade)) return grade;
-  const { adjustments: all = [], publicQuestion, question: _, untouched: __, bonus: ___, ...rest } = grade;
+  const { adjustments: all = [], publicQuestion, question: _, untouched: __, bonus: ___, measures, ...rest } = grade;
   const tests = grade.tests.filter(({ isWithheld }) => !isWithheld);
   const isShown = (id: string): boolean => tests.some((test) => test.id === id);
   const sumsOf = (some: readonly { points: number; earned: number; isOptional?: true }[]) => ({
@@ -41,6 +41,7 @@ export function studentView(grade: SubmissionGrade): SubmissionGrade {
     tests,
     parts,
     score: null,
+    ...(measures && { measures: measures.filter(({ test }) => isShown(test)) }),
     report,
   };
 }

@@ -20,6 +20,7 @@ import { secondLooks } from '../grades/second-looks.ts';
 import { shownTitle } from '../grades/shown-title.ts';
 import { shownPerson } from '../people/keys.ts';
 import { testAnchor } from './anchors.ts';
+import { rankingTables } from './ranking-tables.ts';
 import { fact, runFacts } from './run-facts.ts';
 import { runsOf } from './test-runs.ts';
 import { unreadValues } from './unread-values.ts';
@@ -54,7 +55,7 @@ ${hasHistogram(summary) ? histogram(summary) : undefined}
 <noscript><p>The map needs JavaScript. The pages of the submissions, in the folder <code>submissions</code>, do not.</p></noscript>
 <div id="heat-map"></div>
 </section>
-${brokenRules(document, link)}${unreadValues(document, link)}${passRates(document)}
+${brokenRules(document, link)}${unreadValues(document, link)}${passRates(document)}${rankingTables(document, link)}
 </main>`;
   return renderPage({
     title: `${run.course} · ${shownLine(run.id)}`,

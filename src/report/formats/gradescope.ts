@@ -3,6 +3,7 @@ import type { ReportFacts, ReportFormat } from '../format.ts';
 import { accountText, warningsOf } from '../losses.ts';
 import { machineNote } from '../machine-note.ts';
 import { markOf, markText } from '../mark.ts';
+import { measuresOf, measureTitle } from '../measures.ts';
 import { markedText } from '../outcome-text.ts';
 import { nameOf, outcomesOf, undecidedNote } from '../test-outcome.ts';
 import { verdictsText } from '../verdicts.ts';
@@ -42,6 +43,12 @@ export const gradescope: ReportFormat = {
         (each) => `\nWARNING (costs no points): ${accountText(each)}`,
       ),
     ];
+    // Every student sees the leaderboard.
+    const leaderboard = measuresOf(shown).map((measure) => ({
+      name: measureTitle(measure),
+      value: measure.value,
+      order: measure.isHigherBetter ? 'desc' : 'asc',
+    }));
     const results = {
       output: output.join('\n'),
       output_format: 'text',
@@ -73,6 +80,7 @@ export const gradescope: ReportFormat = {
         })),
         ...(isComplete ? [] : [NO_VERDICT]),
       ],
+      ...(leaderboard.length > 0 && { leaderboard }),
       extra_data: {
         tool: 'labs',
         version: facts.labsVersion,

@@ -8,6 +8,7 @@ import { type Closing, luckText } from '../closing-lines.ts';
 import type { PartReport, ReportDocument } from '../document.ts';
 import type { ReportFormat } from '../format.ts';
 import { lastScreen, summaryHeading, verdictParagraphs } from '../last-screen.ts';
+import { measuresOf, showMeasure } from '../measures.ts';
 import { pollingNote } from '../polling-note.ts';
 import { PLAIN } from '../quoted-code.ts';
 import { outcomesOf } from '../test-outcome.ts';
@@ -66,9 +67,10 @@ function laterCauses(causes: readonly Cause[], paint: ChalkInstance, columns: nu
 }
 
 function figuresOf(document: ReportDocument): string[] {
-  return outcomesOf(document).flatMap(({ id, shown }) =>
+  const figures = outcomesOf(document).flatMap(({ id, shown }) =>
     shown.figures === undefined || shown.skip ? [] : `${id}: ${shown.figures}`,
   );
+  return [...figures, ...measuresOf(document).map((each) => `${each.test}: ${each.name}: ${showMeasure(each)}`)];
 }
 
 function verdictsOf(part: PartReport, causes: readonly Cause[], paint: ChalkInstance, columns?: number): string[] {

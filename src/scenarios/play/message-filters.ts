@@ -4,7 +4,7 @@ import { expectFields, type Fields } from '../expect-value.ts';
 import { Filter, type FilteredRun } from './filter.ts';
 import { RaftMethods } from './raft-methods.ts';
 
-const FIELDS: Fields<MessageFilter> = {
+export const FILTER_FIELDS: Fields<MessageFilter> = {
   kind: ["'request' or 'reply'", (value) => value === 'request' || value === 'reply'],
   from: ['a node or an array of nodes', (value) => value instanceof Object],
   to: ['a node or an array of nodes', (value) => value instanceof Object],
@@ -29,7 +29,7 @@ export class MessageFilters {
   }
 
   add(action: 'drop' | 'hold', given: MessageFilter): Filter {
-    expectFields(given, FIELDS);
+    expectFields(given, FILTER_FIELDS);
     const filter = new Filter(this.#run, action, given);
     this.added.push(filter);
     return filter;

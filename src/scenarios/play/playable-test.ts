@@ -75,6 +75,10 @@ function prepare(world: World, scenario: UserScenario, openRealm: OpenRealm): Pr
         throw endedFaults === undefined ? error : await afterUnmetCondition(probe(), endedFaults);
       }
       alarm.isCancelled = true;
+      if (scenario.isHidden && stats().measures)
+        throw brokenScenario(
+          new Mistake('a hidden test shows only its verdict, and no measure', 'call report() in a public test'),
+        );
       await after?.();
       judge?.();
       requireMinimum(minimumsOf(minimum, counted(), context.cluster.faults));

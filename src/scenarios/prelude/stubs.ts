@@ -60,7 +60,7 @@ export class Stubs {
       case 'undefined':
         return undefined;
       case 'json':
-        return parse(value.text);
+        return value.isOfMessage ? parse(value.text, (_, part) => unchangeable(part)) : parse(value.text);
       case 'result':
         return this.#awaits.studentValues.result(value.returned);
       case 'states':
@@ -89,7 +89,7 @@ export class Stubs {
           if (isGetter) Object.defineProperty(target, key, { get: decoded as () => unknown, enumerable: true });
           else target[key] = decoded;
         }
-        return this.#keep(value.id, strict(value.noun, target));
+        return this.#keep(value.id, strict(value.noun, target, value.isOfMessage ? REFUSES_CHANGES : {}));
       }
     }
   }
@@ -117,13 +117,31 @@ export class Stubs {
   }
 }
 
+function refuseChange(): never {
+  throw new Mistake(
+    'it changes a message, but the receiver would get the original',
+    'a test can drop and hold messages, but not edit them; to sort a list, use toSorted()',
+  );
+}
+
+const REFUSES_CHANGES: ProxyHandler<object> = {
+  set: refuseChange,
+  deleteProperty: refuseChange,
+  defineProperty: refuseChange,
+};
+
+function unchangeable(value: unknown): unknown {
+  return typeof value === 'object' && value !== null ? new Proxy(value, REFUSES_CHANGES) : value;
+}
+
 /** Makes a misspelled property an error. As `undefined`, it could fail an assertion, and so the solution. */
-function strict(noun: string, target: Record<string, unknown>): object {
+function strict(noun: string, target: Record<string, unknown>, traps: ProxyHandler<object>): object {
   if ('name' in target) {
     const shown = { value: () => noun };
     Object.defineProperties(target, { toString: shown, [Symbol.for('nodejs.util.inspect.custom')]: shown });
   }
   return new Proxy(target, {
+    ...traps,
     get: (_, key) => {
       if (typeof key === 'symbol' || key in target || key === 'then') return Reflect.get(target, key);
       const mistake = new Mistake(`${noun} has no '${key}'`, suggest(key, Object.keys(target)));

@@ -26,11 +26,11 @@ export class ScenarioPromise {
   }
 }
 
-/** What the scenario gets for one of our objects. A `list` is an array that goes on growing, and a `call` is a promise. */
+/** What the scenario gets for one of our objects. A `list` is an array that goes on growing, and a `call` is a promise. A message cannot be changed. */
 type Form =
-  | { kind: 'object'; noun: string }
+  | { kind: 'object'; noun: string; isOfMessage?: true }
   | { kind: 'call'; verb: string }
-  | { kind: 'json'; text: string }
+  | { kind: 'json'; text: string; isOfMessage?: true }
   | FromStudent
   | { kind: 'list' | 'needs-line' };
 

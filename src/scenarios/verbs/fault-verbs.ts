@@ -1,6 +1,6 @@
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { isPaused } from '../../harness/obstacles/majority.ts';
-import type { Crashes, LinkChange, MessageFilter, Network } from '../../sdk/scenario.ts';
+import type { Crashes, LinkChange, Measuring, MessageFilter, Network } from '../../sdk/scenario.ts';
 import { idsOf } from '../../testkit/servers/cluster.ts';
 import { type Fields, FROM_ZERO } from '../expect-value.ts';
 import { Mistake } from '../mistake.ts';
@@ -67,7 +67,7 @@ export const CRASHES: Table<Crashes> = {
   sizes: { takes: [server] },
 };
 
-export function networkVerbs(context: Context): Network {
+export function networkVerbs(context: Context): Omit<Network, keyof Measuring> {
   const { driver, handles, filters, cluster, faults } = context;
   /** The sides of the current partition, the largest one last. */
   let sides: SimNode[][] = [];

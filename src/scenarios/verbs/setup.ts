@@ -1,3 +1,4 @@
+import type { Measure } from '../../testkit/lab-test/measure.ts';
 import type { Playground } from '../../testkit/servers/playground.ts';
 import { Mistake } from '../mistake.ts';
 import { Context, type Setup } from '../play/context.ts';
@@ -6,6 +7,7 @@ import { brokenScenario } from '../play/verdicts.ts';
 import { expose } from './expose.ts';
 import { CRASHES, networkVerbs } from './fault-verbs.ts';
 import { groupVerbs, OWN_VERBS, shardVerbs, storeVerbs } from './lab-verbs.ts';
+import { measureVerbs } from './measure-verbs.ts';
 import { simulationVerbs } from './simulation-verbs.ts';
 
 /** Offers a scenario the verbs of one of our labs. */
@@ -13,11 +15,13 @@ export function setupOf(driver: Driver, playground: Playground): Setup {
   const { cluster, groups, crashable, isVolatile, group, store, shards, verbs = {}, finish, lastingFault } = playground;
   const context = new Context(driver, cluster, groups);
   context.faults.canRestart = !isVolatile;
+  const measures: Measure[] = [];
   return {
     ...playground,
     context,
     verbs: {
       ...(lastingFault ? simulationVerbs(context, lastingFault) : networkVerbs(context)),
+      ...measureVerbs(context, measures),
       ...(crashable && expose(context, context.cluster, CRASHES, crashable)),
       ...(group && groupVerbs(context, group)),
       ...(store && storeVerbs(context, store)),
@@ -33,7 +37,8 @@ export function setupOf(driver: Driver, playground: Playground): Setup {
     },
     stats() {
       const { commits, operations = commits ?? 0 } = playground.counts();
-      return cluster.statsWith(groups.flat().length || cluster.nodes.length, operations);
+      const stats = cluster.statsWith(groups.flat().length || cluster.nodes.length, operations);
+      return { ...stats, ...(measures.length > 0 && { measures }) };
     },
   };
 }
