@@ -11,7 +11,7 @@ import { labsCommand } from '../labs-command.ts';
 import { addGoDeclarations } from './add-go-module.ts';
 import { addLabTypes } from './workspace-files.ts';
 
-/** Writes a lecturer's lab with three submissions, and returns the next steps. @throws LabsError unless the folder is empty. */
+/** Writes two labs of a lecturer and three submissions, and returns the next steps. @throws LabsError unless the folder is empty. */
 export function writeExampleLab(folder: string): string {
   if (!existsSync(packagePath('templates', 'lab', 'pb', 'solution'))) {
     throw new LabsError('bad-option', 'this copy of labs was made for students, and lacks the example lab', {
@@ -21,7 +21,8 @@ export function writeExampleLab(folder: string): string {
   makeEmptyFolder(folder);
   cpSync(packagePath('templates', 'lab'), folder, { recursive: true });
   addLabTypes(folder);
-  for (const module of ['stubs', 'solution']) addGoDeclarations(join(folder, 'pb', 'go', module));
+  for (const lab of ['pb', 'gset'])
+    for (const module of ['stubs', 'solution']) addGoDeclarations(join(folder, lab, 'go', module));
   const handIn = (student: string, from: string, file = ''): void =>
     cpSync(join(folder, 'pb', from, file), join(folder, 'submissions', student, file), { recursive: true });
   handIn('ann', 'solution');
@@ -31,7 +32,7 @@ export function writeExampleLab(folder: string): string {
   handIn('cleo', 'stubs');
   handIn('cleo', 'solution', 'view-service.ts');
   const labs = labsCommand(folder);
-  return `Wrote an example to ${folder}: the lab pb, a config, the types and three submissions.
+  return `Wrote an example to ${folder}: the lab pb with a config and three submissions, the lab gset with a config of its own, and the types.
 
   cd ${shellWord(folder)}
   ${labs} selfcheck
