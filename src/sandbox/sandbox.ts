@@ -126,10 +126,9 @@ export function childCommand(sandbox: Sandbox, limits: ChildLimits): ChildComman
   });
 }
 
-/** Some builds of Node, such as conda's, find their libraries relative to the executable, which the sandbox moves. */
+/** Node may have found a library through `ld.so.cache`, which the sandbox lacks, or beside its executable, which the sandbox moves. */
 function libraryPathOf({ libraries }: Sandbox): { LD_LIBRARY_PATH?: string } {
-  const relative = libraries.filter((path) => path.startsWith(`${dirname(process.execPath)}/`));
-  return relative.length === 0 ? {} : { LD_LIBRARY_PATH: [...new Set(relative.map(dirname))].join(':') };
+  return libraries.length === 0 ? {} : { LD_LIBRARY_PATH: [...new Set(libraries.map(dirname))].join(':') };
 }
 
 /** The command that starts a program in this sandbox. */
