@@ -1,9 +1,11 @@
 import { levelCalled } from '../../checker/registry.ts';
-import { linearizability } from '../../contract/services.ts';
 import type { LabRule } from '../../sdk/lab.ts';
 import type { DeclaredLab } from '../../testkit/lab-test/user-scenario.ts';
 
 type Specified = Pick<DeclaredLab, 'model' | 'rules'>;
+
+/** A step need not check any result, so this claims no more than the model does. */
+const FITS_STEPS = 'the results fit the lab’s model, with each operation taking effect between its call and its return';
 
 /** The ids of the consistency levels that a lab demands. */
 export function levelsOf({ model }: Specified): string[] {
@@ -15,7 +17,7 @@ export function modelRules(lab: Specified): Record<string, LabRule<unknown>> {
   const { model } = lab;
   const rules: Record<string, LabRule<unknown>> = {};
   // Without a model, the lab's own tests may check it.
-  if (model === undefined || model.steps) rules.linearizability = { sentence: linearizability.sentence };
+  if (model === undefined || model.steps) rules.linearizability = { sentence: FITS_STEPS };
   for (const id of levelsOf(lab)) rules[id] = { sentence: levelCalled(id).promise };
   if (model?.convergesInMs !== undefined)
     rules.convergence = {

@@ -88,12 +88,16 @@ export function workloadVerbs({ context, workload, limitMs, heal, verbs, exclusi
   async function finalCheck(call: Call): Promise<void> {
     if (isChecking) throw new Mistake('finalCheck() is called during a final check');
     isChecking = true;
+    const { mayOmit } = cluster.faults;
+    // `labs shrink` must not make a final check fail by leaving out a repair.
+    cluster.faults.mayOmit = () => false;
     heal();
     context.faults.repairServers();
     cluster.resume(...cluster.clerks.filter(isPaused));
     world.removeCrashPoints();
     if (!world.network.isReliable)
       cluster.faults.inject({ kind: 'network-mode', isReliable: true, isReorderingReplies: false });
+    cluster.faults.mayOmit = mayOmit;
     await workload.rest();
     await workload.readBack();
     await awaiting(call, workload.checkFinally(verbs));

@@ -2,7 +2,7 @@ import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Random } from '../../sdk/lab.ts';
 import type { OwnCluster, Waiting } from './cluster.ts';
 import { type Input, inputOf, type Sequence } from './lab-code.ts';
-import { expectConverged } from './model/expect-converged.ts';
+import { divergedReads } from './model/diverged-reads.ts';
 import { ruleOf } from './record.ts';
 import { rulesWith } from './specified-rules.ts';
 
@@ -97,7 +97,8 @@ export class Workload {
       await Promise.all(clerks.map((clerk, at) => this.#read(clerk, inputs[at]!)));
       cluster.expectSpecified();
       const reads = cluster.calls.filter(({ input }) => inputs.includes(input));
-      expectConverged(reads, earlier, lab);
+      const diverged = divergedReads(reads, earlier);
+      if (diverged) cluster.fail(ruleOf(lab, 'convergence'), diverged);
     }
   }
 

@@ -1,4 +1,5 @@
 import { shownLine } from '../../base/shown-text.ts';
+import { delaysMessages } from '../../harness/holds.ts';
 import type { World } from '../../harness/world.ts';
 import type { Words } from '../../testkit/lab-test/observations/queries.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
@@ -92,7 +93,9 @@ export class Driver {
 
   /** The end of a run in which an assertion or a condition has failed. */
   failedAssertion(words: Words): Error {
-    return this.#blame?.(words) ?? failedAssertion(this.world, words);
+    // A strategy of `labs fuzz` goes on delaying messages after the faults have ended.
+    const blame = delaysMessages(this.world.variation) ? undefined : this.#blame;
+    return blame?.(words) ?? failedAssertion(this.world, words);
   }
 
   /** Closes the realm, and adds the scenario's line to the run's failure. */

@@ -33,8 +33,10 @@ export function expectLevel(transactions: readonly Transaction[], level: Level, 
     .filter(({ returnAt }) => returnAt !== undefined);
   const last = returned.sort((a, b) => Number(a.returnAt) - Number(b.returnAt)).at(-1);
   const earlier = at(culprits.slice(-WITNESSES_MAX))
-    .flatMap(({ calls }) => calls)
-    .filter((call) => call !== last);
+    // The call that begins a transaction tells least.
+    .flatMap(({ calls }) => (calls.length > 1 ? calls.slice(1) : calls))
+    .filter((call) => call !== last)
+    .sort((a, b) => a.callAt - b.callAt);
   throw new PropertyViolated(rule, {
     kind: 'anomaly',
     level: level.id,

@@ -1,18 +1,17 @@
-import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
+import type { FailureDetails } from '../../../testkit/lab-test/failure.ts';
 import { cut } from '../../../testkit/lab-test/observations/queries.ts';
-import type { DeclaredLab } from '../../../testkit/lab-test/user-scenario.ts';
-import { ruleOf } from '../record.ts';
 import { answerOf, named, SHOWN_MAX } from './expect-model.ts';
 import type { Call } from './history-checker.ts';
 import { canonicalJson } from './key-among.ts';
 import { miscountedItem } from './miscounted-item.ts';
 
 /**
+ * Two reads with different results; undefined if all agree.
+ *
  * @param reads the same operation of several clerks.
  * @param earlier the calls before the final reads.
- * @throws PropertyViolated if two of the reads have different results.
  */
-export function expectConverged(reads: readonly Call[], earlier: readonly Call[], lab: DeclaredLab): void {
+export function divergedReads(reads: readonly Call[], earlier: readonly Call[]): FailureDetails | undefined {
   const results = reads.flatMap((read) =>
     read.output === undefined ? [] : { read, json: canonicalJson(JSON.parse(read.output)), output: read.output },
   );
@@ -20,12 +19,12 @@ export function expectConverged(reads: readonly Call[], earlier: readonly Call[]
   // The shortest result most likely lacks something that the longest one has.
   const [short, ...others] = results.sort((a, b) => sizeOf(a.json) - sizeOf(b.json));
   const long = others.findLast(({ json }) => json !== short?.json);
-  if (short === undefined || long === undefined) return;
+  if (short === undefined || long === undefined) return undefined;
   const { args } = short.read.input;
   const key = JSON.stringify(JSON.parse(args)[0]);
   const onKey = earlier.filter(({ input }) => key === undefined || input.args.includes(key));
   const found = miscountedItem(short.output, [long.output], onKey, 0);
-  throw new PropertyViolated(ruleOf(lab, 'convergence'), {
+  return {
     kind: 'diverged-reads',
     ...named(short.read),
     result: cut(short.output),
@@ -33,5 +32,5 @@ export function expectConverged(reads: readonly Call[], earlier: readonly Call[]
     earlier: (found ? [found.write] : onKey.slice(-SHOWN_MAX)).map(named),
     ...(found && { miscount: found.miscount }),
     evidence: [answerOf(short.read)],
-  });
+  };
 }
