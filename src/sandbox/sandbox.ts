@@ -116,7 +116,7 @@ export function childCommand(sandbox: Sandbox, limits: ChildLimits): ChildComman
   const script = sandbox.hasBubblewrap ? `${HOME}/main.cjs` : main;
   return programCommand(sandbox, {
     command: [node, ...nodeArguments(script, limits)],
-    environment: { ...ENVIRONMENT, ...libraryPathOf(sandbox) },
+    environment: ENVIRONMENT,
     folder: HOME,
     mounts: [
       { path: process.execPath, at: node, as: 'readable' },
@@ -133,10 +133,12 @@ function libraryPathOf({ libraries }: Sandbox): { LD_LIBRARY_PATH?: string } {
 
 /** The command that starts a program in this sandbox. */
 export function programCommand(sandbox: Sandbox, program: SandboxedProgram): ChildCommand {
-  const { command, environment, limits } = program;
+  const { command, mounts, limits } = program;
+  const hasNode = mounts.some(({ path }) => path === process.execPath);
+  const environment = { ...program.environment, ...(hasNode && libraryPathOf(sandbox)) };
   const [file, ...args] = [
     ...(sandbox.hasLimits ? ['prlimit', ...limitOptions(limits), '--'] : []),
-    ...(sandbox.hasBubblewrap ? bubblewrapArguments(sandbox, program) : []),
+    ...(sandbox.hasBubblewrap ? bubblewrapArguments(sandbox, { ...program, environment }) : []),
     ...command,
   ];
   return { file: known(file, 'command to run in the sandbox'), args, env: environment };

@@ -1,6 +1,6 @@
 import { dirname } from 'node:path';
 import { expect, test } from 'vitest';
-import { childCommand } from '../../src/sandbox/sandbox.ts';
+import { childCommand, programCommand } from '../../src/sandbox/sandbox.ts';
 
 test('the sandbox tells Node every folder in which it has found a library', () => {
   const ofConda = `${dirname(process.execPath)}/../lib`;
@@ -10,4 +10,21 @@ test('the sandbox tells Node every folder in which it has found a library', () =
     { memoryMb: 64, cpuS: 1 },
   );
   expect(args.join(' ')).toContain(`--setenv LD_LIBRARY_PATH ${ofConda}:/opt/gcc/lib:/lib `);
+});
+
+test.each([
+  ['Node', '/opt/gcc/lib', process.execPath],
+  ['another program', undefined, '/usr/bin/go'],
+])('%s gets the library path %s', (_, libraryPath, path) => {
+  const { env } = programCommand(
+    { hasBubblewrap: true, hasLimits: false, main: '/main.cjs', libraries: ['/opt/gcc/lib/libatomic.so.1'] },
+    {
+      command: [path],
+      environment: {},
+      folder: '/',
+      mounts: [{ path, as: 'readable' }],
+      limits: { dataMb: 64, cpuS: 1, fileBytes: 1, openFiles: 8 },
+    },
+  );
+  expect(env.LD_LIBRARY_PATH).toBe(libraryPath);
 });
