@@ -1,4 +1,4 @@
-import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { NPM_CI } from './jobs.mjs';
@@ -39,16 +39,8 @@ export class Runner {
    * @param {string[]} flags for .ci/install.
    * @returns {Promise<boolean>} true on success.
    */
-  async install(flags = []) {
-    const folder = mkdtempSync(join(tmpdir(), 'labs-ci-'));
-    const roots = join(folder, 'goroots');
-    const isInstalled = await this.run([NPM_CI, { name: '.ci/install', command: ['.ci/install', roots, ...flags] }]);
-    const variables = { LABS_TEST_GOROOTS: roots, LABS_TEST_NATIVE_GOROOTS: `${roots}-native` };
-    for (const [name, path] of Object.entries(variables)) {
-      if (existsSync(path)) process.env[name] = readFileSync(path, 'utf8').trim();
-    }
-    rmSync(folder, { recursive: true });
-    return isInstalled;
+  install(flags = []) {
+    return this.run([NPM_CI, { name: '.ci/install', command: ['.ci/install', ...flags] }]);
   }
 
   /**

@@ -16,7 +16,6 @@ const TOOLS: Readonly<Record<string, () => boolean>> = {
   'the rights of root': () => process.getuid?.() === 0,
   'Node 24 (npm ci --prefix tests/node-24)': () => isInstalled('node-24'),
   'the Solidity compiler (npm ci --prefix tests/solc)': () => isInstalled('solc'),
-  'other versions of Go (LABS_TEST_GOROOTS names them)': () => Boolean(process.env.LABS_TEST_GOROOTS),
 };
 
 /** Ends a run that has skipped tests with their files, and with the tools that this machine lacks. */

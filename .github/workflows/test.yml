@@ -15,7 +15,7 @@ jobs:
           node-version: 20
       - uses: actions/setup-go@v6
         with:
-          go-version: 1.26.8
+          go-version: 1.27.5
           cache: false
       - run: npm ci
       - run: npm run check

@@ -28,7 +28,7 @@ else
   labs=$work/node_modules/.bin/labs
 fi
 
-# A job has no network, so only the image can have the pinned Go: as `go`, or beside it under a name such as go1.27.3.
+# A job has no network, so only the image can have the pinned Go: as `go`, or beside it under a name such as go1.27.5.
 if [ -n "${GO_VERSION:-}" ] && command -v "go$GO_VERSION" > /dev/null; then
   export GOTOOLCHAIN=go$GO_VERSION
 fi

@@ -8,7 +8,6 @@ costs nobody a point.
 
 import json
 import os
-import re
 import subprocess
 import sys
 import tempfile
@@ -37,10 +36,9 @@ def install(folder):
 
 
 def environment():
-    """Pins Go, which fetches the named release itself since 1.21. A runner's own Go changes without notice."""
+    """Pins Go, which fetches the named release itself. A runner's own Go changes without notice."""
     version = settings().get("GO_VERSION", "")
-    can_fetch = version != "" and int(re.match(r"1\.(\d+)", version)[1]) >= 21
-    return {**os.environ, "GOTOOLCHAIN": f"go{version}"} if can_fetch else None
+    return {**os.environ, "GOTOOLCHAIN": f"go{version}"} if version else None
 
 
 def has_verdict(status, report):

@@ -98,15 +98,18 @@ test('verify and diff name another release of Go', async () => {
   const folder = await store(cwd, 'run', machine('1.27.3'));
   const { results } = folder.readJournal();
   const units = unitsOf(folder.spec, results.entries).slice(0, 1);
-  const finding = await replayUnits(units, results, machine('1.26.8', 'build-error'));
+  const finding = await replayUnits(units, results, machine('1.27.5', 'build-error'));
   expect(finding.isRight).toBe(false);
   expect(finding.detail).toMatchInlineSnapshot(`
     "0 runs give the same digests again
-    the run was graded with Go 1.27.3, and this machine has Go 1.26.8; GOTOOLCHAIN=go1.27.3 chooses that release
+    the run was graded with Go 1.27.3, and this machine has Go 1.27.5; GOTOOLCHAIN=go1.27.3 chooses that release
     only the release of Go that graded these can check them:
     2A/initial-election@1 of ann: passed with Go 1.27.3, now build-error"
   `);
-  await store(cwd, 'older', machine('1.26.8'));
+  const older = (await store(cwd, 'older', machine('1.26.8'))).readJournal().results;
+  expect((await replayUnits(units, older, machine('1.27.5', 'build-error'))).detail).toContain(
+    'graded with Go 1.26.8, and this machine has Go 1.27.5; labs no longer works with that release',
+  );
   expect(await told(cwd, 'diff older run')).toContain('older was graded with Go 1.26.8, and run with Go 1.27.3');
 });
 

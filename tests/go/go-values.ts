@@ -15,10 +15,10 @@ function printed(value: Value): string {
 }
 
 /** Runs `tests/go/values`, and compares each value that it prints with the one that is read from its memory. */
-export async function expectValuesAsPrinted(env: Record<string, string> = {}): Promise<SeenRun> {
+export async function expectValuesAsPrinted(): Promise<SeenRun> {
   const folder = folderWith({});
   cpSync(packagePath('tests', 'go', 'values'), folder, { recursive: true });
-  const seen = await pageDataOf('1/echo@1', folder, env);
+  const seen = await pageDataOf('1/echo@1', folder);
   const { record, code } = seen;
   const steps = record.steps.filter(({ prints }) => prints !== undefined);
   expect(steps.map(({ prints }) => prints?.length)).toEqual(Array(12).fill(41));

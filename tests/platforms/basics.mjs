@@ -1,4 +1,4 @@
-// Does what a student does in the first hour, on whatever system this runs on: node tests/platforms/basics.mjs DIGESTS
+// Does what a student does in the first hour, on whatever system this runs on: node tests/platforms/basics.mjs DIGESTS [--no-go]
 // The file DIGESTS gets the digests of all runs. They are the same on every system that has the same version of Go.
 import assert from 'node:assert/strict';
 import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { home, labs, project, start } from './labs.mjs';
 
-const [digestsPath] = process.argv.slice(2);
+const [digestsPath, flag] = process.argv.slice(2);
 assert(digestsPath !== undefined, 'name the file for the digests');
 
 async function expectOutput({ child, output }, pattern) {
@@ -29,6 +29,7 @@ const LANGUAGES = [
 
 writeFileSync(digestsPath, '');
 for (const { reference, init, file, mistake, place } of LANGUAGES) {
+  if (reference === 'go' && flag === '--no-go') continue;
   await labs(home, `${init} --course 2022`);
   const stub = join(home, init.split(' ').at(-1));
   assert.match(await labs(stub, 'replay 2A/initial-election@1', 1), /leader/);

@@ -275,6 +275,7 @@ function arrangeGo(files: ReadonlyMap<string, Buffer>): Map<string, Buffer> | un
   if (all.includes('"../labrpc"')) return arranged;
   const module = /"([\w./-]+)\/(?:labrpc|labgob|raftapi)"/.exec(all)?.[1] ?? '6.824';
   const own = [...files].find(([path]) => posix.basename(path) === 'go.mod')?.[1];
+  // The code was written for the course's skeleton, and a later language would change what its loops and `rand.Seed` do.
   return arranged.set('go.mod', own ?? Buffer.from(`module ${module}\n\ngo ${isNew ? '1.22' : '1.21'}\n`));
 }
 

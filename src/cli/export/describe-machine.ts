@@ -39,7 +39,7 @@ export function describeMachine(
       ? 'export with --machine native --allow-weaker-sandbox'
       : `export with --machine native${system === 'autolab' ? ', and allow namespaces in the container' : ''}`;
   if (system === 'classroom50' && machine !== 'wasm') {
-    const condition = machine === undefined ? ', if the runner has Linux and Go 1.22 or newer' : '';
+    const condition = machine === undefined ? ', if the runner has Linux' : '';
     return { text: `The native machine grades them${condition}. Without namespaces, it has no sandbox.`, warnings: [] };
   }
   if (machine === 'native') {

@@ -27,6 +27,7 @@ import { YEARS } from '../../labs/courses/years.ts';
 import { labTreeOf } from '../../plan/workspace.ts';
 import { containsLab, folderOf, type LabTree } from '../../submission/go/go-target.ts';
 import { misfitOf } from '../../submission/go/signatures/misfit.ts';
+import { isTooOld } from '../../submission/go/toolchain.ts';
 import { unknownMains } from '../../submission/go/unknown-mains.ts';
 import { orNothing } from '../../submission/or-nothing.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
@@ -99,10 +100,18 @@ export function goOfRun(
   const difference = `the run was graded with Go ${goVersions.join(' and ')}, but this machine has Go ${installed}`;
   results.forgetUndecided();
   const open = openUnits(spec, unitsOf(spec, entries), results);
-  if (workers.redis === undefined && open.some(needsGoIn(spec, (digest) => join(out.path, 'code', digest)))) {
+  // No worker of a queue can have such a release, either.
+  const isGone = goVersions.every(isTooOld);
+  if (
+    (isGone || workers.redis === undefined) &&
+    open.some(needsGoIn(spec, (digest) => join(out.path, 'code', digest)))
+  ) {
     const remedy = out.shard === undefined ? '`labs regrade RUN` grades everybody' : '--fresh grades the shard';
+    const toGoOn = isGone
+      ? `labs no longer works with Go ${kept}`
+      : `put GOTOOLCHAIN=go${kept} before the command, or install that release`;
     throw new LabsError('other-go', `${difference}, which may judge the same code differently`, {
-      hint: `put GOTOOLCHAIN=go${kept} before the command, or install that release; ${remedy} again with Go ${installed}`,
+      hint: `${toGoOn}; ${remedy} again with Go ${installed}`,
     });
   }
   return { goVersion: kept, notes: [`${difference}; the run keeps its release`] };

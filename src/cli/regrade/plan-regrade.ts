@@ -24,6 +24,7 @@ import { testsWithPoints } from '../../class/trials/solution-trial.ts';
 import type { Assignment } from '../../config/assignments.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { expandParts } from '../../config/names.ts';
+import { isTooOld } from '../../submission/go/toolchain.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import { isDecided, VERDICTS } from '../../verdict/points.ts';
 import type { Term } from '../grade/conclude-run.ts';
@@ -83,7 +84,7 @@ export function planRegrade(old: RunFolder, setting: Setting, options: RegradeOp
   // The workers of a queue keep to the Go of the results that stay.
   const goVersion =
     (begun && goOfRun({ spec, out, workers }, begun, entries).goVersion) ??
-    carried.find((record) => record.goVersion !== undefined)?.goVersion;
+    carried.find((record) => record.goVersion !== undefined && !isTooOld(record.goVersion))?.goVersion;
   const solutions =
     isWhole || options.solution !== undefined
       ? findSolutions(options.solution, config)

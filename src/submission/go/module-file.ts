@@ -8,7 +8,7 @@ import { readSource } from '../glomers/find-programs.ts';
 import { directivesIn } from '../glomers/go-module.ts';
 import { type GoTarget, isTestTarget } from './go-target.ts';
 import { goFiles } from './source-files.ts';
-import { howToGetGo, isLater, minorVersion, type Toolchain } from './toolchain.ts';
+import { isLater, type Toolchain } from './toolchain.ts';
 
 /** The part of a `go.mod` that matters for the build. */
 export interface ModuleFile {
@@ -44,14 +44,12 @@ interface ModuleVersion {
   Version?: string;
 }
 
-/** Since then a loop's variable is a new one in every turn: code for it means something else to older versions. */
-export const NEW_LOOPS_MINOR = 22;
-/** Since then `go.mod` may name a patch release, and Go refuses a module that asks for a later one. */
-const CHECKS_VERSIONS_MINOR = 21;
+/** The language of a hand-out without a `go.mod`: the last one in which all iterations of a loop share its variable. */
+const LANGUAGE_BEFORE_MODULES = '1.21';
 
 /** The version in a `go.mod`, or that of a module in `vendor/modules.txt`. */
 const GO_LINE = /^([ \t]*go[ \t]+|## .*\bgo )(1\.\d\w*(?:\.\d+)?)/m;
-/** Directives that an older Go may not know, and that no build needs. */
+/** Directives that may name what only a later Go knows, and that no build needs. */
 const LATER_DIRECTIVES = /^(toolchain|tool|ignore|godebug)[ \t]*(\([^)]*\)|[ \t].*)/gm;
 
 const COMMENT = /\/\/.*|\/\*[\s\S]*?\*\//g;
@@ -63,19 +61,17 @@ const OWN_NAME = '6.824';
 /**
  * Reads a module's `go.mod` as Go does.
  *
- * @throws LabsError when it is malformed, or wants a newer language than there is.
+ * @throws LabsError when it is malformed.
  */
 export function readModuleFile(target: GoTarget, toolchain: Toolchain, workFolder: string): ModuleFile {
   const { root, moduleFolder, localModules = {} } = target;
   const path = join(moduleFolder, 'go.mod');
-  const installed = minorVersion(toolchain.version);
   if (!existsSync(path)) {
-    const language = `1.${Math.min(installed, NEW_LOOPS_MINOR - 1)}`;
     return {
       name: OWN_NAME,
       prefix: OWN_NAME,
-      language,
-      wantedGo: language,
+      language: LANGUAGE_BEFORE_MODULES,
+      wantedGo: LANGUAGE_BEFORE_MODULES,
       lowered: {},
       requires: [],
       forks: [],
@@ -84,11 +80,6 @@ export function readModuleFile(target: GoTarget, toolchain: Toolchain, workFolde
     };
   }
   const wantedGo = GO_LINE.exec(readFileSync(path, 'utf8'))?.[2] ?? '1.16';
-  if (minorVersion(wantedGo) > installed && installed < NEW_LOOPS_MINOR) {
-    throw new LabsError('newer-go', `${path} asks for Go ${wantedGo}, but Go ${toolchain.version} is installed`, {
-      hint: howToGetGo(toolchain.version),
-    });
-  }
   const files = [moduleFolder, ...Object.values(localModules)].map((folder) => join(folder, 'go.mod'));
   const lowered = loweredFiles([...files, join(moduleFolder, 'vendor', 'modules.txt')], toolchain, workFolder);
   let content: GoModJson;
@@ -149,8 +140,7 @@ function parsed(path: string, { identity, environment, answersFolder }: Toolchai
  * the student's patch release, and small differences between newer versions concern few solutions.
  */
 function loweredFiles(paths: readonly string[], { version }: Toolchain, workFolder: string): Record<string, string> {
-  const own = minorVersion(version) < CHECKS_VERSIONS_MINOR ? `1.${minorVersion(version)}` : version;
-  const lower = (line: string, before: string, wanted: string) => (isLater(wanted, own) ? before + own : line);
+  const lower = (line: string, before: string, wanted: string) => (isLater(wanted, version) ? before + version : line);
   return Object.fromEntries(
     paths.filter(existsSync).flatMap((path, i) => {
       const text = readFileSync(path, 'utf8');

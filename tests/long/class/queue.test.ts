@@ -349,7 +349,7 @@ describe.skipIf(!hasRedis())('a queue on a real Redis', () => {
     'only a worker with the Go of the run takes its jobs, and no other Go goes on with it',
     async () => {
       const { version, root } = findToolchain();
-      const otherGo = withGo(`'${join(root, 'bin', 'go')}' "$@" | sed '1s/.*/go1.21.99/'`);
+      const otherGo = withGo(`'${join(root, 'bin', 'go')}' "$@" | sed '1s/.*/go1.27.99/'`);
       const parts = { '3A': { points: 1, tests: { '3A/initial-election': 1 } } };
       writeFileSync(join(folder, 'one-test.json'), JSON.stringify({ ...CONFIG, parts }));
       const config = ['--config', 'one-test.json'];
@@ -358,7 +358,7 @@ describe.skipIf(!hasRedis())('a queue on a real Redis', () => {
       const unfit = await Promise.all([startWorker(otherGo), startWorker(withGo('exit 1'))]);
       const grader = await startGrader('go-run', 'in-go', ...config);
       await expect.poll(grader.output).toContain('no worker is connected');
-      for (const words of ['and Go 1.21.99', 'and no Go', `and Go ${version}`])
+      for (const words of ['and Go 1.27.99', 'and no Go', `and Go ${version}`])
         expect(grader.output()).toContain(words);
       await startWorker();
       expect(await grader.exitCode, grader.output()).toBe(0);
@@ -372,7 +372,7 @@ describe.skipIf(!hasRedis())('a queue on a real Redis', () => {
       const args = ['grade', 'in-go', '--parts', '3A', '--out', 'go-run', '--allow-weaker-jail', ...config];
       const { exitCode, stderr } = await labs(args, { cwd: folder, env: otherGo });
       expect(`${exitCode} ${withoutNotes(stderr)}`).toContain(
-        `2 error: the run was graded with Go ${version}, but this machine has Go 1.21.99`,
+        `2 error: the run was graded with Go ${version}, but this machine has Go 1.27.99`,
       );
     },
   );

@@ -3,7 +3,7 @@ import { symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { findToolchain, minorVersion } from '../../../src/submission/go/toolchain.ts';
+import { findToolchain } from '../../../src/submission/go/toolchain.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith, withEditionAsN } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
@@ -192,7 +192,7 @@ func TestB(t *testing.T) {}`;
     );
   });
 
-  test.skipIf(!hasGo() || minorVersion(findToolchain().version) < 23)('go.mod’s godebug line is obeyed', async () => {
+  test('go.mod’s godebug line is obeyed', async () => {
     const cwd = folderWith({
       'go.mod': 'module a\n\ngo 1.23\n\ngodebug panicnil=1\n',
       'a_test.go':

@@ -12,7 +12,7 @@ import {
   truncateSync,
   writeFileSync,
 } from 'node:fs';
-import { delimiter, join } from 'node:path';
+import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { processesWith, processTree } from '../../../bench/process-tree.mjs';
@@ -29,7 +29,6 @@ testOnlyPorts();
 
 const SEED = 6824;
 const COMMAND = ['test', 'raft/election/initial-election', 'raft/election/re-election', '--jobs', '2'];
-const GOROOTS = [undefined, ...(process.env.LABS_TEST_GOROOTS?.split(delimiter).filter(Boolean) ?? [])];
 
 /** Each edit is a text after which it stands, and what it inserts. */
 const LANGUAGES = {
@@ -66,7 +65,7 @@ function signal(pid, name) {
 function machine({ source, file, place, edits }) {
   const home = folderWith({});
   const sockets = join(home, `labs-${process.getuid()}`);
-  const state = { folder: 0, edit: 0, config: 0, toolchain: 0 };
+  const state = { folder: 0, edit: 0, config: 0 };
   const folder = () => join(home, `code${state.folder}`);
   cpSync(source, folder(), { recursive: true });
   const text = readFileSync(join(folder(), file), 'utf8');
@@ -81,10 +80,8 @@ function machine({ source, file, place, edits }) {
     writeFileSync(join(folder(), file), text.replace(place, place + edits[state.edit]));
     const config = { version: 1, course: '2022', ...CONFIGS[state.config] };
     writeFileSync(join(folder(), 'grading.config.json'), JSON.stringify(config));
-    const root = GOROOTS[state.toolchain];
-    const go = root && { PATH: `${join(root, 'bin')}${delimiter}${process.env.PATH}` };
     const switches = { LABS_NO_CACHE: undefined, LABS_NO_BACKGROUND: undefined, CI: undefined };
-    return { cwd: folder(), env: { TMPDIR: home, ...go, ...switches, ...env } };
+    return { cwd: folder(), env: { TMPDIR: home, ...switches, ...env } };
   };
   return {
     state,
@@ -124,7 +121,6 @@ const workersOf = (pid) => processTree(pid).filter((each) => each !== pid);
 const STEPS = {
   edit: ({ state }, n) => Object.assign(state, { edit: (state.edit + 1 + (n % 3)) % 4 }),
   config: ({ state }, n) => Object.assign(state, { config: (state.config + 1 + (n % 3)) % 4 }),
-  toolchain: ({ state }) => Object.assign(state, { toolchain: (state.toolchain + 1) % GOROOTS.length }),
   folder: (student) => student.move(),
   'kill the background process': (student) => student.signal('SIGKILL'),
   'kill its workers': (student) => student.signal('SIGKILL', workersOf),
@@ -143,8 +139,8 @@ const STEPS = {
 
 /** What happens to processes and stored results does not depend on the language, so Go has only what concerns its builds. */
 const STEPS_IN = {
-  TypeScript: [...Object.keys(STEPS).filter((name) => name !== 'toolchain'), 'edit', 'edit', 'config'],
-  Go: ['edit', 'edit', 'config', 'toolchain', 'folder', 'kill its workers'],
+  TypeScript: [...Object.keys(STEPS), 'edit', 'edit', 'config'],
+  Go: ['edit', 'edit', 'config', 'folder', 'kill its workers'],
 };
 
 describe.runIf(process.platform === 'linux')('labs test', () => {

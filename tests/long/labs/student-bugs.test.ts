@@ -21,7 +21,7 @@ testOnlyPorts();
 interface StudentBug {
   name: string;
   changes: Changes;
-  /** The run that finds the bug with Go 1.26.8. With another version, another run of its part may find it. */
+  /** The run that finds the bug with Go 1.27.5. With another version, another run of its part may find it. */
   token: string;
   course?: string;
   message: RegExp;

@@ -1,11 +1,9 @@
-import { execFileSync } from 'node:child_process';
 import { chmodSync, cpSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { findToolchain, minorVersion, TESTED_GO } from '../../../src/submission/go/toolchain.ts';
+import { findToolchain, minorVersion, NEWEST_GO, OLDEST_GO } from '../../../src/submission/go/toolchain.ts';
 import { folderWith, labs } from '../../cli/labs.ts';
 import { changedReference, resultIn } from '../../go/changed-reference.ts';
-import { expectValuesAsPrinted } from '../../go/go-values.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { MACHINES } from '../../go/machines.ts';
 import { testOnlyPorts } from '../../go/only-ports.ts';
@@ -14,7 +12,6 @@ import { HAS_SANDBOX } from '../../hostile/grade-hostile.ts';
 testOnlyPorts();
 
 const ELECTION = '2A/initial-election';
-const OTHER_ROOTS = process.env.LABS_TEST_GOROOTS?.split(delimiter).filter(Boolean) ?? [];
 const installed = hasGo() ? findToolchain() : { root: '', version: '' };
 const minor = minorVersion(installed.version);
 const reference = changedReference({});
@@ -68,39 +65,20 @@ async function grade(src: string, env: Record<string, string> = {}) {
   return { status, score, output: stdout + stderr };
 }
 
-it.skipIf(OTHER_ROOTS.length === 0)(
-  'the oldest and the newest Go run Raft, a service and MapReduce, and show values',
-  async () => {
-    for (const root of OTHER_ROOTS) {
-      const env = { ...withPath(join(root, 'bin')), GOROOT: root };
-      const version = execFileSync(join(root, 'bin', 'go'), ['env', 'GOVERSION'], { env, encoding: 'utf8' }).trim();
-      expect(await doctorOn(env)).toMatchObject({ state: 'good', detail: expect.stringContaining(version) });
-      const tests = ['1/wc', '2A/re-election', '2C/persist-1', '3B/snapshot-rpc'];
-      const { stdout, stderr } = await labs(['test', ...tests, '--seeds', '1'], { cwd: reference, env });
-      expect(stdout + stderr, version).toContain('4 passed, 0 failed');
-      await expectValuesAsPrinted(env);
-    }
-  },
-);
-
-it.skipIf(OTHER_ROOTS.length === 0)('the oldest and the newest Go vet a package, and find its data race', async () => {
-  const cwd = folderWith({
-    'go.mod': 'module m\n\ngo 1.19\n',
-    'verb/a_test.go': 'package a\nimport "testing"\nfunc TestA(t *testing.T) { t.Logf("%d", "text") }',
-    'race/a_test.go': `package a
-import "testing"
-func TestSend(*testing.T) { n, c := 0, make(chan int); go func() { c <- n }(); n++; <-c }
-func TestOrdered(*testing.T) { n, c := 0, make(chan int); go func() { c <- n }(); <-c; n++ }`,
-  });
-  for (const root of OTHER_ROOTS) {
-    const env = { ...withPath(join(root, 'bin')), GOROOT: root };
-    const { stdout, stderr } = await labs(['go', 'test', '-machine=wasm', '-race', '-v', '-jobs=1', './...'], {
-      cwd,
-      env,
-    });
-    expect(stdout, root).toMatch(/DATA RACE.*--- FAIL: TestSend.*--- PASS: TestOrdered.*m\/verb \[build failed\]/s);
-    expect(stderr, root).toContain('format %d has arg "text" of wrong type string');
-  }
+it.skipIf(!hasGo()).each([
+  ['is installed', () => withShim(calledVersion('go1.26.8')), 'Go 1.26.8 is too old', 'run `go env -w GOTOOLCHAIN'],
+  ['is in the environment', () => ({ GOTOOLCHAIN: 'go1.26.8' }), 'GOTOOLCHAIN chooses Go 1.26.8', 'set GOTOOLCHAIN'],
+  [
+    'is in Go’s settings',
+    () => ({ GOTOOLCHAIN: '', GOENV: join(folderWith({ env: 'GOTOOLCHAIN=go1.26.8+auto\n' }), 'env') }),
+    'GOTOOLCHAIN chooses Go 1.26.8',
+    'run `go env -w GOTOOLCHAIN',
+  ],
+])('an older Go that %s is refused, with the way to a newer one', async (_, env, message, remedy) => {
+  const { exitCode, stderr } = await labs(['test', ELECTION], { cwd: reference, env: env() });
+  expect(stderr).toContain(message);
+  expect(stderr).toContain(`labs works with Go ${OLDEST_GO}: ${remedy}=go${NEWEST_GO}`);
+  expect(exitCode).toBe(2);
 });
 
 it.skipIf(!MACHINES.includes('native'))(
@@ -139,7 +117,7 @@ describe.skipIf(!hasGo())('a Go that labs does not work with', () => {
     for (const output of [test.stderr, ci.stdout, doctor.detail, graded.output]) {
       expect(output).toMatch(/labs does not work with this installation of Go/);
       expect(output).toMatch(reason);
-      expect(output).toContain(`labs works with ${TESTED_GO}`);
+      expect(output).toContain(`labs works with Go ${OLDEST_GO}`);
     }
     expect([test.exitCode, ci.exitCode, doctor.state, graded.status, graded.score]).toEqual([
       2,
@@ -182,7 +160,7 @@ describe.skipIf(!hasGo())('the usual ways to have Go', () => {
   it('a version manager chooses by the working directory, and its complaint is shown', async () => {
     const env = withShim(MANAGER);
     await expect(status(env)).rejects.toThrow(/does not work\nNo version is set for command go/);
-    expect(await status(env, changedReference({ '.tool-versions': 'golang 1.26.8' }))).toBe('passed');
+    expect(await status(env, changedReference({ '.tool-versions': 'golang 1.27.5' }))).toBe('passed');
   });
 
   it('a toolchain may lie in the module cache', async () => {
@@ -192,24 +170,21 @@ describe.skipIf(!hasGo())('the usual ways to have Go', () => {
     );
   });
 
-  it.skipIf(minor < 21)(
-    'GOTOOLCHAIN chooses a release, and a distribution’s suffix is no part of an autograder’s pin',
-    async () => {
-      const cwd = folderWith({ env: 'GOTOOLCHAIN=go1.25.3+auto\n' });
-      const other = withShim(
-        `export GOTOOLCHAIN=local GOTOOLCHAIN_INTERNAL_SWITCH_VERSION=; ${calledVersion('go1.25.3 X:nodwarf5')}`,
-        'go1.25.3',
-      );
-      const env = { ...other, GOENV: join(cwd, 'env'), GOTOOLCHAIN: '' };
-      expect(
-        (await labs(['export', 'classroom50', '2A', '--course', '2022', '--out', 'out'], { cwd, env })).stderr,
-      ).toBe('');
-      expect(readFileSync(join(cwd, 'out', 'labs.env'), 'utf8')).toContain('\nGO_VERSION=1.25.3\n');
-    },
-  );
+  it('GOTOOLCHAIN chooses a release, and a distribution’s suffix is no part of an autograder’s pin', async () => {
+    const cwd = folderWith({ env: 'GOTOOLCHAIN=go1.27.1+auto\n' });
+    const other = withShim(
+      `export GOTOOLCHAIN=local GOTOOLCHAIN_INTERNAL_SWITCH_VERSION=; ${calledVersion('go1.27.1 X:nodwarf5')}`,
+      'go1.27.1',
+    );
+    const env = { ...other, GOENV: join(cwd, 'env'), GOTOOLCHAIN: '' };
+    expect((await labs(['export', 'classroom50', '2A', '--course', '2022', '--out', 'out'], { cwd, env })).stderr).toBe(
+      '',
+    );
+    expect(readFileSync(join(cwd, 'out', 'labs.env'), 'utf8')).toContain('\nGO_VERSION=1.27.1\n');
+  });
 });
 
-describe.skipIf(!hasGo() || !HAS_SANDBOX || minor < 22)('a go.mod that names a later Go', () => {
+describe.skipIf(!hasGo() || !HAS_SANDBOX)('a go.mod that names a later Go', () => {
   const vendored = (version: string) => ({
     'go.mod': `module 6.824\n\ngo ${version}\n\ntoolchain go${version}\n\nrequire example.com/ids v1.0.0\n`,
     'vendor/modules.txt': '# example.com/ids v1.0.0\n## explicit; go 1.21\nexample.com/ids\n',

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
+import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
@@ -13,14 +13,12 @@ import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 
 const FOLDER = packagePath('tests', 'go', 'library');
-const OTHER_ROOTS = process.env.LABS_TEST_GOROOTS?.split(delimiter).filter(Boolean) ?? [];
 const KB = 1_024;
 
-/** Builds the program in a process of its own, since a process keeps its toolchain. @param root empty: the installed Go. */
 /** No limit for garbage: the node has Go's own collector and gob. */
 const GO_OWN = 0;
 
-function build(root: string): Bundle {
+function build(): Bundle {
   const files = readdirSync(FOLDER).map((name) => [
     `kvraft/${name}`,
     readFileSync(join(FOLDER, name), 'utf8').replace(
@@ -34,16 +32,15 @@ function build(root: string): Bundle {
     import { loadGo } from '${urlOf('load-go')}';
     const built = await loadGo(findLabTree(process.cwd()), 'kvraft', undefined, undefined, { isInstrumented: true });
     process.stdout.write(built.codePath);`;
-  const other = root === '' ? {} : { GOROOT: root, PATH: `${join(root, 'bin')}${delimiter}${process.env.PATH}` };
-  const options = { cwd: src, env: { ...process.env, ...other }, encoding: 'utf8' } as const;
+  const options = { cwd: src, encoding: 'utf8' } as const;
   return readBundle({ codePath: execFileSync(process.execPath, ['--input-type=module', '-e', script], options) });
 }
 
-describe.skipIf(!hasGo()).each(['', ...OTHER_ROOTS])('the patched library %s', (root) => {
+describe.skipIf(!hasGo())('the patched library', () => {
   let bundle: Bundle;
 
   beforeAll(() => {
-    bundle = build(root);
+    bundle = build();
   });
 
   async function ask(command: string, garbageBytes: number, variation = {}) {

@@ -1,5 +1,5 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { known } from '../../../src/base/assert.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
@@ -9,7 +9,6 @@ import { findCourse } from '../../../src/labs/courses/registry.ts';
 import type { ReportDocument } from '../../../src/report/document.ts';
 import { findLabTree } from '../../../src/submission/go/go-target.ts';
 import { loadGo } from '../../../src/submission/go/load-go.ts';
-import { findToolchain, minorVersion } from '../../../src/submission/go/toolchain.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
 import { runTest } from '../../../src/testkit/lab-test/run-test.ts';
 import { labs } from '../../cli/in-process.ts';
@@ -24,12 +23,10 @@ testOnlyPorts();
 
 const ELECTION = '2A/initial-election';
 const IDIOMS = readFileSync(packagePath('tests', 'go', 'races', 'idioms.go'), 'utf8');
-const OTHER_ROOTS = process.env.LABS_TEST_GOROOTS?.split(delimiter).filter(Boolean) ?? [];
 
-async function runsIn(cwd: string, args: readonly string[], env = {}) {
+async function runsIn(cwd: string, args: readonly string[]) {
   const { stdout, stderr } = await labs(['test', ...args, '--seeds', '1', '--jobs', '1', '--reporter', 'json'], {
     cwd,
-    env,
   });
   expect(stdout, stderr).not.toBe('');
   return (JSON.parse(stdout) as ReportDocument).parts.flatMap(({ tests }) => tests);
@@ -42,21 +39,15 @@ describe.skipIf(!hasGo())('the race detector', () => {
     'raft/late/idioms.go': IDIOMS.replace('isLate = false', 'isLate = true'),
   });
 
-  test.each(['', ...OTHER_ROOTS])(
-    'knows every way to hand a variable over, and finds a late use in each %s',
-    async (root) => {
-      const env = root === '' ? {} : { PATH: `${join(root, 'bin')}${delimiter}${process.env.PATH}` };
-      const [run] = await runsIn(idioms, [ELECTION], env);
-      const stacks = (run?.findings ?? []).map(({ stack }) => stack.join('\n'));
-      expect(stacks.filter((stack) => stack.includes('correct/'))).toEqual([]);
-      const found = new Set(stacks.map((stack) => /at late\.(\w+)/.exec(stack)?.[1]));
-      const all = [...IDIOMS.matchAll(/^func (\w+)\(b \*box\)/gm)].map(([, name]) => name);
-      // Since Go 1.27 a pool orders two calls of Encode, also for Go's own detector in three runs of four.
-      const version = root === '' ? findToolchain().version : readFileSync(join(root, 'VERSION'), 'utf8').slice(2);
-      const ordered = minorVersion(version) >= 27 ? ['encoded'] : [];
-      expect([...found].sort()).toEqual(all.filter((name) => !ordered.includes(name)).sort());
-    },
-  );
+  test('knows every way to hand a variable over, and finds a late use in each', async () => {
+    const [run] = await runsIn(idioms, [ELECTION]);
+    const stacks = (run?.findings ?? []).map(({ stack }) => stack.join('\n'));
+    expect(stacks.filter((stack) => stack.includes('correct/'))).toEqual([]);
+    const found = new Set(stacks.map((stack) => /at late\.(\w+)/.exec(stack)?.[1]));
+    const all = [...IDIOMS.matchAll(/^func (\w+)\(b \*box\)/gm)].map(([, name]) => name);
+    // A pool orders two calls of Encode, also for Go's own detector in three runs of four.
+    expect([...found].sort()).toEqual(all.filter((name) => name !== 'encoded').sort());
+  });
 
   const racy = changedReference({
     'raft/election.go': [

@@ -6,7 +6,6 @@ import { GoHost } from '../../../src/harness/nodes/go/go-host.ts';
 import { World } from '../../../src/harness/world.ts';
 import { findLabTree, type LabTree } from '../../../src/submission/go/go-target.ts';
 import { loadGo } from '../../../src/submission/go/load-go.ts';
-import { findToolchain, minorVersion } from '../../../src/submission/go/toolchain.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
 import { changedReference, resultIn } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
@@ -49,25 +48,20 @@ async function drawnBy(language: string): Promise<Drawn[]> {
 }
 
 describe.skipIf(!hasGo())('each server has random numbers of its own, however its program draws them', () => {
-  const installed = hasGo() ? minorVersion(findToolchain().version) : 0;
-
-  test.each(['1.19', '1.22', '1.24', '1.26'].filter((language) => minorVersion(language) <= installed))(
-    'in a module of Go %s',
-    async (language) => {
-      const drawn = await drawnBy(language);
-      expect(drawn).toHaveLength(SERVERS.length * (installed < 22 ? 7 : 8));
-      const owners = new Map<string, string>();
-      const shared = new Set<string>();
-      for (const { source, numbers } of drawn) {
-        for (const number of numbers) {
-          const owner = owners.get(number) ?? source;
-          if (owner !== source) shared.add(`${owner} and ${source}`);
-          owners.set(number, source);
-        }
+  test.each(['1.19', '1.22', '1.24', '1.27'])('in a module of Go %s', async (language) => {
+    const drawn = await drawnBy(language);
+    expect(drawn).toHaveLength(SERVERS.length * 8);
+    const owners = new Map<string, string>();
+    const shared = new Set<string>();
+    for (const { source, numbers } of drawn) {
+      for (const number of numbers) {
+        const owner = owners.get(number) ?? source;
+        if (owner !== source) shared.add(`${owner} and ${source}`);
+        owners.set(number, source);
       }
-      expect([...shared]).toEqual([]);
-    },
-  );
+    }
+    expect([...shared]).toEqual([]);
+  });
 });
 
 test.skipIf(!hasGo())(

@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -31,7 +31,7 @@ describe.skipIf(!hasGo())('with what Go’s compiler makes', () => {
     ['fmt', 'TestPanics'],
   ])('Go’s own tests of the package %s pass after the rewrite', (name, oneOfThem) => {
     const root = execFileSync('go', ['env', 'GOROOT'], { encoding: 'utf8' }).trim();
-    const glue = ['lib', 'misc'].map((folder) => join(root, folder, 'wasm', 'wasm_exec.js')).find(existsSync) ?? '';
+    const glue = join(root, 'lib', 'wasm', 'wasm_exec.js');
     const file = compiledTests(name);
     writeFileSync(file, shortenJumps(readFileSync(file)));
     const { status, stdout, stderr } = spawnSync(process.execPath, ['-e', RUN_MODULE, glue, file], {

@@ -130,5 +130,5 @@ test('the report says what an untested Go turns off, and how to get another', ()
   expect(untestedGoNote('1.99rc1', OURS)).toEqual([
     expect.stringMatching(/not look for data races.*`go env -w GOTOOLCHAIN=go1/),
   ]);
-  expect([...untestedGoNote('1.22.1', OURS), ...untestedGoNote(undefined, OURS)]).toEqual([]);
+  expect([...untestedGoNote('1.27.1', OURS), ...untestedGoNote(undefined, OURS)]).toEqual([]);
 });

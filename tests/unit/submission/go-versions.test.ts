@@ -4,15 +4,14 @@ import { packagePath } from '../../../src/base/package-path.ts';
 import { NETWORK_PATCHES, TEST_PATCHES } from '../../../src/submission/go/go-test/test-patches.ts';
 import { GoLibrary } from '../../../src/submission/go/patches/go-library.ts';
 import { PATCHES } from '../../../src/submission/go/patches/patches.ts';
-import { howToGetGo, isLater, isTested, NEWEST_GO, releaseOf } from '../../../src/submission/go/toolchain.ts';
+import { howToGetGo, isLater, isTested, isTooOld, NEWEST_GO, releaseOf } from '../../../src/submission/go/toolchain.ts';
 import { folderWith } from '../../cli/labs.ts';
 
 it.each([
-  ['go1.26.8', '1.26.8', true],
-  ['go1.20', '1.20', true],
-  ['go1.25.3 X:nodwarf5', '1.25.3', true],
-  ['go1.26rc2-X:nodwarf5', '1.26rc2', true],
-  ['go1.21.9 (Red Hat 1.21.9-1.el9_4)', '1.21.9', true],
+  ['go1.27.5', '1.27.5', true],
+  ['go1.27.3 X:nodwarf5', '1.27.3', true],
+  ['go1.27rc2-X:nodwarf5', '1.27rc2', true],
+  ['go1.27.1 (Red Hat 1.27.1-1.el10)', '1.27.1', true],
   ['devel go1.99-8a3c5f1 Tue Dec 1 2026', '1.99', false],
   ['devel +8a3c5f1', 'devel +8a3c5f1', false],
 ])('%j is the release %s', (version, release, tested) => {
@@ -25,10 +24,16 @@ it('versions have the order that Go gives them', () => {
     for (const [j, b] of versions.entries()) expect(isLater(a, b), `${a}, ${b}`).toBe(i > j);
 });
 
-it('the advice names another release than the installed one, and a command if that Go can switch', () => {
-  expect(howToGetGo('1.99.0')).toContain(`go env -w GOTOOLCHAIN=go${NEWEST_GO}`);
-  expect(howToGetGo(NEWEST_GO)).not.toContain(NEWEST_GO);
-  expect(howToGetGo('1.19.8')).not.toContain('GOTOOLCHAIN');
+it('every Go before 1.27 is too old', () => {
+  const versions = ['go1.20', 'go1.26.8', '1.27rc1', 'go1.27.0', 'go1.28.1', 'devel +8a3c5f1'];
+  expect(versions.filter(isTooOld)).toEqual(['go1.20', 'go1.26.8']);
+});
+
+it('the advice has a command if the installed Go can switch to another release', () => {
+  for (const version of ['1.21.0', '1.26.8', '1.99.0'])
+    expect(howToGetGo(version)).toContain(`go env -w GOTOOLCHAIN=go${NEWEST_GO}`);
+  expect(howToGetGo(NEWEST_GO)).toBe(`labs works with Go 1.27: install Go ${NEWEST_GO} again from https://go.dev/dl`);
+  expect(howToGetGo('1.19.8')).toBe(`labs works with Go 1.27: install Go ${NEWEST_GO} from https://go.dev/dl`);
 });
 
 it('a patch finds a function whatever its variables are called, and names one that is gone', () => {

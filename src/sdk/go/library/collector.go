@@ -17,8 +17,7 @@ func labsGarbageBytes() uint64 {
 func labsIsQuiet() bool { return labsGarbageBytes() != 0 }
 
 func labsIsDue() bool {
-	// The type of heapLive differs between versions.
-	live, marked := *(*uint64)(unsafe.Pointer(&gcController.heapLive)), gcController.heapMarked
+	live, marked := gcController.heapLive.Load(), gcController.heapMarked
 	return memstats.enablegc && gcphase == _GCoff && live >= marked+marked/2+labsGarbageBytes()
 }
 

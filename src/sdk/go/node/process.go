@@ -7,13 +7,8 @@ import (
 	_ "unsafe"
 )
 
-// The number of processors: each version of Go knows one of these.
-
 //go:linkname processors runtime.numCPUStartup
 var processors int32
-
-//go:linkname oldProcessors runtime.ncpu
-var oldProcessors int32
 
 // The node is a server or a clerk of the course's tester. Those of MapReduce and Gossip Glomers are programs of their own.
 var isOfTester bool
@@ -21,7 +16,7 @@ var isOfTester bool
 // beginProcess gives the program what tells one process from another, before the submission's packages are initialized.
 func beginProcess() {
 	// With one, the course's tester would begin every test with a warning. Goroutines take turns all the same.
-	processors, oldProcessors = 2, 2
+	processors = 2
 	program := first.parsed().Program
 	if program == "standalone" {
 		return

@@ -1,3 +1,3 @@
 module prepare
 
-go 1.15
+go 1.27

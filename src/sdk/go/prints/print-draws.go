@@ -1,10 +1,8 @@
-//go:build go1.22
-
 package node
 
 import "unsafe"
 
-// Since Go 1.22 a type assertion may draw from the generator of select, which also runs while the program works aside.
+// A type assertion may draw from the generator of select, which also runs while the program works aside.
 
 //go:linkname onlyThread runtime.m0
 var onlyThread byte

@@ -4,11 +4,9 @@ import { findSandbox } from '../../../sandbox/find-sandbox.ts';
 import type { MachineName } from '../../../testkit/lab-test/original.ts';
 import { hasCCompiler } from '../native/native-build.ts';
 import { probeHost } from '../native/probe-host.ts';
-import { findToolchain, minorVersion } from '../toolchain.ts';
+import { findToolchain, OLDEST_GO } from '../toolchain.ts';
 
 export type { MachineName };
-
-const OLDEST_NATIVE_GO = '1.22';
 
 /** The reason why this computer has no native machine, as a clause; undefined if it has one. */
 export function whyNoNativeMachine(): string | undefined {
@@ -18,12 +16,11 @@ export function whyNoNativeMachine(): string | undefined {
 function whyUnsupported(): string | undefined {
   if (process.platform !== 'linux') return 'it needs Linux';
   if (process.arch !== 'x64' && process.arch !== 'arm64') return 'it needs an amd64 or arm64 processor';
-  const needsGo = `it needs Go ${OLDEST_NATIVE_GO} or newer`;
   try {
-    const { version } = findToolchain();
-    return minorVersion(version) < minorVersion(OLDEST_NATIVE_GO) ? `${needsGo}, and this is Go ${version}` : undefined;
+    findToolchain();
+    return undefined;
   } catch (error) {
-    if (error instanceof LabsError) return needsGo;
+    if (error instanceof LabsError) return `it needs Go ${OLDEST_GO}`;
     throw error;
   }
 }

@@ -21,8 +21,7 @@ const CHOOSING_FLAGS =
  */
 export function testing(library: GoLibrary, machine: MachineName, tellsSubtests = false): void {
   library.find(TESTING, /\bw: +os\.Stdout\b/, 'writer of the tests');
-  const wasm = library.read('testing/run_example_js.go') === '' ? 'wasm' : 'js';
-  const runner = machine === 'native' ? 'run_example' : `run_example_${wasm}`;
+  const runner = machine === 'native' ? 'run_example' : 'run_example_wasm';
   for (const file of [...PRINTING, runner].map((name) => `testing/${name}.go`))
     for (const [pattern, replacement] of PRINTS)
       if (library.read(file).search(pattern) >= 0) library.replace(file, pattern, 'print', replacement);

@@ -64,10 +64,10 @@ function findUses({ body, start, callees }: FunctionCode): MemoryUse[] {
   const use = (address: Value, offset: number, size: number, isWrite: boolean) => {
     if (!address.isPrivate && size > 0) uses.push({ at, addressAt: address.end, offset, size, isWrite });
   };
-  const move = (source: 'memory' | 'value' | 'none', unitBytes: number) => {
-    const size = (pop().constant ?? 0) * unitBytes;
+  const move = (source: 'memory' | 'value') => {
+    const size = pop().constant ?? 0;
     if (source === 'value') pop();
-    if (source === 'memory') use(pop(), 0, size, false);
+    else use(pop(), 0, size, false);
     use(pop(), 0, size, true);
   };
   for (; at < body.length; at = end) {
@@ -78,14 +78,11 @@ function findUses({ body, start, callees }: FunctionCode): MemoryUse[] {
       if (isStore) pop();
       use(pop(), numberAt(body, at + 2), SIZES[op - OP.firstLoad]!, isStore);
       if (!isStore) push();
-    } else if (op === OP.prefix && body[at + 1] === MEMORY_COPY) move('memory', 1);
-    else if (op === OP.prefix && body[at + 1] === MEMORY_FILL) move('value', 1);
+    } else if (op === OP.prefix && body[at + 1] === MEMORY_COPY) move('memory');
+    else if (op === OP.prefix && body[at + 1] === MEMORY_FILL) move('value');
     else if (op === OP.call) {
-      const { name, parameters, results } = callees[numberAt(body, at + 1)]!;
-      // Go 1.19 copies and clears with functions.
-      if (name === 'runtime.wasmMove') move('memory', 8);
-      else if (name === 'runtime.wasmZero') move('none', 8);
-      else stack.length = Math.max(0, stack.length - parameters);
+      const { parameters, results } = callees[numberAt(body, at + 1)]!;
+      stack.length = Math.max(0, stack.length - parameters);
       if (results > 0) push();
     } else if (op === OP.i32Const || op === OP.i64Const)
       stack.push({ end, isPrivate: false, constant: numberAt(body, at + 1) });

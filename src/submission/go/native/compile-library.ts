@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { usualVetFlags } from '../go-test/go-vet.ts';
 import { libraryOverlay } from '../overlay.ts';
 import { runGo } from '../run-go.ts';
-import type { Toolchain } from '../toolchain.ts';
+import { OLDEST_GO, type Toolchain } from '../toolchain.ts';
 import { inWorkFolder } from '../work-folder.ts';
 
 export interface LibraryRequest {
@@ -44,7 +44,7 @@ export function writeImporter(work: string, packages: readonly string[]): string
   const folder = join(work, 'importer');
   const imports = packages.flatMap((name) => (/\/js$|internal/.test(name) ? [] : `import _ "${name}"`));
   mkdirSync(folder);
-  writeFileSync(join(folder, 'go.mod'), 'module importer\n\ngo 1.19\n');
+  writeFileSync(join(folder, 'go.mod'), `module importer\n\ngo ${OLDEST_GO}\n`);
   writeFileSync(join(folder, 'importer.go'), ['package main', ...imports, 'func main() {}'].join('\n'));
   return folder;
 }

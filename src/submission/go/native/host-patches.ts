@@ -38,11 +38,10 @@ function reports(library: GoLibrary): void {
 }
 
 function systemCalls(library: GoLibrary): void {
-  const [raw] = library.find('runtime/os_linux.go', /\b\w+\.Syscall6\b/, 'call of Syscall6');
   library.append(
     'runtime/os_linux.go',
     `//go:nosplit
-func labsSyscall6(n, a, b, c, d, e, f uintptr) (result, errno uintptr) { result, _, errno = ${raw}(n, a, b, c, d, e, f); return }`,
+func labsSyscall6(n, a, b, c, d, e, f uintptr) (result, errno uintptr) { result, _, errno = linux.Syscall6(n, a, b, c, d, e, f); return }`,
   );
   for (const name of ['Syscall', 'Syscall6', 'RawSyscall']) {
     hook(library, 'syscall/syscall_linux.go', name, ({ parameters }) => {
@@ -69,11 +68,10 @@ function programs(library: GoLibrary): void {
     'if built := syscall.LabsBuilt("", $1); built != "" { $1 = built } else { labs.LabsLeave("a plugin without a source") }',
   );
   const file = 'os/exec/lp_unix.go';
-  const [, lookPath = ''] = library.find(file, /^func ([lL]ookPath)\(/m, 'function LookPath');
   hook(
     library,
     file,
-    lookPath,
+    'lookPath',
     `if !strings.Contains($1, "/") { if !syscall.LabsIsFilter($1) { labs.LabsLeave("the program " + $1) }
 } else if syscall.LabsBuilt("", $1) != "" { return $1, nil }`,
   );

@@ -3,9 +3,8 @@ import type { GoLibrary } from './go-library.ts';
 
 /** Lets the program do work that leaves no trace among the runtime's random numbers. */
 function aside(library: GoLibrary): void {
-  const [file, draw] =
-    library.read('runtime/rand.go') === '' ? ['runtime/stubs.go', 'fastrand'] : ['runtime/rand.go', 'rand'];
-  library.prepend(file, draw, 'if *labsAside() != 0 { return 0 }');
+  const file = 'runtime/rand.go';
+  library.prepend(file, 'rand', 'if *labsAside() != 0 { return 0 }');
   const address = `(*uint32)(unsafe.Pointer(uintptr(${LIBRARY_SWITCH.isAside})))`;
   library.append(file, `//go:nosplit\nfunc labsAside() *uint32 { return ${address} }`);
 }
@@ -41,24 +40,11 @@ function collectAtOnce(library: GoLibrary): void {
     '$& if labsIsQuiet() && $1.kind == gcTriggerHeap { return labsIsDue() };',
   );
   library.prepend(file, 'gcStart', 'if labsIsQuiet() && !labsIsCollecting { labsKeepingDraws($1); return }');
-  // Older versions take it for an error that everything is swept when marking ends.
-  const barrier = /\bif !(\w+)\.valid \{\n\s+throw\("failed to set sweep barrier"\)/;
-  if (barrier.test(library.read(file))) {
-    library.replace(
-      file,
-      barrier,
-      'sweep barrier',
-      'if !$1.valid && !labsIsQuiet() {\nthrow("failed to set sweep barrier")',
-    );
-    library.replace(file, /\bsweep\.active\.end\((\w+)\)/, 'end of the sweep barrier', 'if $1.valid { $& }');
-  }
-  // The generators behind `select` differ in number between versions. Up to Go 1.21 there is only the runtime's own.
-  const fields = [...library.read('runtime/runtime2.go').matchAll(/^\t(cheaprand\w*) +uint/gm)].map(([, name]) => name);
-  const each = (statement: (field?: string) => string) => fields.map(statement).join('');
+  // These generators are behind `select`.
   library.append(
     file,
     `func labsKeepingDraws(trigger gcTrigger) {
-	${each((field) => `${field} := getg().m.${field}; `)}labsCollect(trigger)${each((field) => `; getg().m.${field} = ${field}`)}
+	cheaprand := getg().m.cheaprand; cheaprand64 := getg().m.cheaprand64; labsCollect(trigger); getg().m.cheaprand = cheaprand; getg().m.cheaprand64 = cheaprand64
 }`,
   );
 }
@@ -70,16 +56,6 @@ function wakeNobody(library: GoLibrary): void {
   const file = 'runtime/mfinal.go';
   library.prepend(file, 'queuefinalizer', 'if labsIsQuiet() && labsFinalized($1, $2) { return }');
   library.prepend(file, 'wakefing', 'if labsIsQuiet() && !labsIsAsked { return nil }');
-  // Up to Go 1.24, the goroutine of finalizers runs cleanups, too.
-  const hasQueue = library.read('runtime/mcleanup.go').includes(') needsWake(');
-  if (hasQueue)
-    library.prepend(
-      'runtime/mcleanup.go',
-      'cleanupQueue.needsWake',
-      'if labsIsQuiet() && !labsIsAsked { return false }',
-    );
-  library.append(
-    file,
-    `func labsWakeCleanups() { ${hasQueue ? 'if gcCleanups.needsWake() { gcCleanups.wake() }' : ''} }`,
-  );
+  library.prepend('runtime/mcleanup.go', 'cleanupQueue.needsWake', 'if labsIsQuiet() && !labsIsAsked { return false }');
+  library.append(file, 'func labsWakeCleanups() { if gcCleanups.needsWake() { gcCleanups.wake() } }');
 }

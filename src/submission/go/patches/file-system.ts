@@ -18,14 +18,6 @@ export function fileSystem(library: GoLibrary): void {
   keepStateInHost(library);
   library.replace(FILE, /\bopenmode&O_SYNC != 0/, 'refusal of O_SYNC', 'false');
   library.prepend(FILE, 'checkPath', 'if $1 == "" { return ENOENT }');
-  // Up to Go 1.26, the original overwrites the rest of the reader's buffer with zeros.
-  if (!/\bjs\.CopyBytesToGo\(\w+\[:\w+\], buf\)/.test(library.read(FILE)))
-    library.replace(
-      FILE,
-      /\bjs\.CopyBytesToGo\((\w+), buf\)/g,
-      'copy of what was read',
-      'js.CopyBytesToGo($1[:n.Int()], buf)',
-    );
   library.append(FILE, 'func LabsErrorTexts() []string { return errorstr[:] }');
 }
 
@@ -35,9 +27,8 @@ function keepStateInHost(library: GoLibrary): void {
   const call = (name: string, args: string) =>
     `result, failure := fsCall("${name}", ${args}); if failure != nil { return 0, failure }`;
   library.replace(FILE, /^\tif stat, err := fsCall\("fstat", fd\);.*?^\t\}\n/ms, 'listing of a folder in Open', '');
-  // The host knows the path of each open file. Go 1.19 has no such line.
-  const resolve = /\bjsPath\.Call\("resolve", (\w+)\)/;
-  if (resolve.test(library.read(FILE))) library.replace(FILE, resolve, 'call of resolve', 'js.ValueOf($1)');
+  // The host knows the path of each open file.
+  library.replace(FILE, /\bjsPath\.Call\("resolve", (\w+)\)/, 'call of resolve', 'js.ValueOf($1)');
   instead('Seek', `${call('seek', '$all')}; return int64(result.Float()), nil`);
   instead(
     'ReadDirent',

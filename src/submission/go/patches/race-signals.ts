@@ -7,18 +7,13 @@ const STUB = '//go:nosplit\n//go:noinline\nfunc labsRace(signal, gp, at, size, c
 const at = (type: string, address: number) => `*(*${type})(unsafe.Pointer(uintptr(${address})))`;
 const IS_ON = at('bool', switchOf('call'));
 
-/** Files whose calls of Go's own detector are switched on, as far as a version has them. The scheduler's are not. */
+/** Files whose calls of Go's own detector are switched on, as far as they have any. The scheduler's are not. */
 const SWITCHED_ON = [
   ...'chan select slice string iface mbarrier time synctest mfinal mcleanup'
     .split(' ')
     .map((name) => `runtime/${name}`),
-  ...['', '_swiss', '_noswiss'].flatMap((kind) => [
-    `reflect/map${kind}`,
-    ...['', '_fast32', '_fast64', '_faststr'].flatMap((keys) => [
-      `runtime/map${keys}${kind}`,
-      `internal/runtime/maps/runtime${keys}${kind}`,
-    ]),
-  ]),
+  ...['runtime/map', 'reflect/map'],
+  ...['', '_fast32', '_fast64', '_faststr'].map((keys) => `internal/runtime/maps/runtime${keys}`),
   ...['sync/mutex', 'internal/sync/mutex', 'sync/rwmutex', 'sync/waitgroup'],
 ].map((name) => `${name}.go`);
 
@@ -39,10 +34,9 @@ export function raceSignals(library: GoLibrary): void {
       library.replace(file, /\brace\.Enabled\b/g, 'switch', 'race.LabsIsOn()');
   }
   library.replace('runtime/chan.go', /^func race(sync|notify)\(/gm, 'function racesync', '//go:nosplit\n$&');
-  const size = library.read('internal/abi/type.go') === '' ? 't.size' : 't.Size_';
-  fill(library, 'runtime/race0.go', runtimeBodies(size));
+  fill(library, 'runtime/race0.go', runtimeBodies());
   library.append('runtime/race0.go', `//go:nosplit\nfunc labsIsOn() bool { return ${IS_ON} }`);
-  fill(library, 'internal/race/norace.go', libraryBodies(size));
+  fill(library, 'internal/race/norace.go', libraryBodies());
   library.append('internal/race/norace.go', `//go:nosplit\nfunc LabsIsOn() bool { return ${IS_ON} }`);
   goroutines(library);
   sweeper(library);
@@ -60,10 +54,10 @@ function fill(library: GoLibrary, file: string, bodies: Readonly<Record<string, 
   library.append(file, STUB);
 }
 
-function runtimeBodies(size: string): Record<string, string> {
+function runtimeBodies(): Record<string, string> {
   return {
-    raceReadObjectPC: signal('read', 'addr', size, 'callerpc'),
-    raceWriteObjectPC: signal('write', 'addr', size, 'callerpc'),
+    raceReadObjectPC: signal('read', 'addr', 't.Size_', 'callerpc'),
+    raceWriteObjectPC: signal('write', 'addr', 't.Size_', 'callerpc'),
     racereadpc: signal('read', 'addr', '1', 'callerpc'),
     racewritepc: signal('write', 'addr', '1', 'callerpc'),
     racereadrangepc: signal('read', 'addr', 'sz', 'callerpc'),
@@ -84,7 +78,7 @@ function runtimeBodies(size: string): Record<string, string> {
   };
 }
 
-function libraryBodies(size: string): Record<string, string> {
+function libraryBodies(): Record<string, string> {
   return {
     Acquire: signal('acquire', 'addr'),
     Release: signal('release', 'addr'),
@@ -95,8 +89,8 @@ function libraryBodies(size: string): Record<string, string> {
     Write: signal('write', 'addr', '1'),
     ReadPC: signal('read', 'addr', '1', 'callerpc'),
     WritePC: signal('write', 'addr', '1', 'callerpc'),
-    ReadObjectPC: signal('read', 'addr', size, 'callerpc'),
-    WriteObjectPC: signal('write', 'addr', size, 'callerpc'),
+    ReadObjectPC: signal('read', 'addr', 't.Size_', 'callerpc'),
+    WriteObjectPC: signal('write', 'addr', 't.Size_', 'callerpc'),
   };
 }
 
@@ -130,14 +124,14 @@ function sweeper(library: GoLibrary): void {
     'uintptr(s.nelems)',
     'uintptr(unsafe.Pointer(s.gcmarkBits))',
   );
-  // Since Go 1.26, the marks of small objects are complete only at this point.
+  // The marks of small objects are complete only at this point.
   const counting = /^\t\w+ := .*\bs\.countAlloc\(\)/m;
   library.replace('runtime/mgcsweep.go', counting, 'call of countAlloc', `if labsIsOn() { ${sweep} }; $&`);
 }
 
 /** A report says which locks a goroutine holds. */
 function locks(library: GoLibrary): void {
-  const mutex = library.read('internal/sync/mutex.go') === '' ? 'sync/mutex.go' : 'internal/sync/mutex.go';
+  const mutex = 'internal/sync/mutex.go';
   const tell = (name: keyof typeof SIGNAL, lock: string) =>
     `$&; race.LabsLock(${SIGNAL[name]}, unsafe.Pointer(${lock}))`;
   library.replace(mutex, /race\.Acquire\(unsafe\.Pointer\((\w+)\)\)/g, 'race.Acquire', tell('lock', '$1'));

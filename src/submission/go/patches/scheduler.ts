@@ -23,15 +23,10 @@ export function scheduler(library: GoLibrary): void {
     library.prepend(file, unlock, 'if LabsHeld > 0 { LabsHeld-- }');
   }
   library.append('sync/mutex.go', 'var LabsContend func()\nvar LabsHeld int');
-  // The types of both fields differ between versions.
   library.append(
     'runtime/proc.go',
     `var labsPolls int
 
-var labsRenumber = func() {
-	last := (*uint64)(unsafe.Pointer(&sched.goidgen))
-	*last++
-	*(*uint64)(unsafe.Pointer(&getg().goid)) = *last
-}`,
+var labsRenumber = func() { getg().goid = sched.goidgen.Add(1) }`,
   );
 }

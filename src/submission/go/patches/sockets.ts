@@ -11,16 +11,14 @@ const KINDS = [
  * `*net.TCPConn`, whose methods pass every call on.
  */
 export function sockets(library: GoLibrary): void {
-  const descriptor = ['net/fd_fake.go', 'net/fd_js.go'].find((file) => /^type netFD struct/m.test(library.read(file)));
   const fields = '$& labsConn LabsConn; labsListener LabsListener;';
-  library.replace(descriptor ?? 'net/net_fake.go', /^type netFD struct \{/m, 'type netFD', fields);
+  library.replace('net/fd_fake.go', /^type netFD struct \{/m, 'type netFD', fields);
   library.append('net/dial.go', GLUE);
   openHere(library);
   passOn(library, 'net/net.go', 'conn', 'labsConn', 'Read Write Close SetDeadline SetReadDeadline SetWriteDeadline');
   accept(library, 'net/net.go', 'conn', 'SetReadBuffer SetWriteBuffer');
   accept(library, 'net/tcpsock.go', 'TCPConn', 'SetLinger SetKeepAlive SetKeepAlivePeriod SetNoDelay');
-  if (library.read('net/tcpsock_unix.go').includes('SetKeepAliveConfig('))
-    accept(library, 'net/tcpsock_unix.go', 'TCPConn', 'SetKeepAliveConfig');
+  accept(library, 'net/tcpsock_unix.go', 'TCPConn', 'SetKeepAliveConfig');
   const setUnlink = ifOurs('labsListener', '$this.fd.labsListener.SetUnlinkOnClose($all)');
   library.prepend('net/unixsock_posix.go', 'UnixListener.SetUnlinkOnClose', setUnlink);
   for (const [file, kind] of KINDS) {

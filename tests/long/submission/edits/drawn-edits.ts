@@ -1,14 +1,9 @@
-import { delimiter } from 'node:path';
 import { expect } from 'vitest';
 import { RandomStream } from '../../../../src/base/random.ts';
 import { type CliRun, reportedRuns } from '../../../cli/labs.ts';
 import { EditedModule, REACHED, seeing, TEST } from './edited-module.ts';
 
 export const SEED = Number(process.env.LABS_EDIT_SEED ?? 1);
-
-export function rootsIn(variable: string): string[] {
-  return process.env[variable]?.split(delimiter).filter(Boolean) ?? [];
-}
 
 /** An edit yields whenever the module is to be tested. It may clean up afterwards. */
 type Edit = (module: EditedModule, random: RandomStream) => Generator<void>;
@@ -70,15 +65,13 @@ function outcomeOf(run: CliRun) {
  * Makes all edits in a drawn order. After each, the usual build must give what `--no-cache` gives, which leaves the build to the
  * `go` command.
  */
-export async function expectNoStaleBuild(machine: 'native' | 'wasm', root?: string): Promise<void> {
+export async function expectNoStaleBuild(machine: 'native' | 'wasm'): Promise<void> {
   const random = new RandomStream(SEED, 'edits');
-  const module = new EditedModule(root);
+  const module = new EditedModule();
   const command = [...TEST, '--machine', machine];
   let previous = outcomeOf(await module.labs(...command));
   const calls: string[] = [];
   for (const [name, edit] of random.shuffle(Object.entries(EDITS))) {
-    // The oldest Go refuses a later language.
-    if (name === 'go.mod' && machine === 'wasm') continue;
     for (const _ of edit(module, random)) {
       const quick = await module.labs(...command);
       const binaries = module.binaries();

@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
-import { basename, delimiter, join } from 'node:path';
+import { basename, join } from 'node:path';
 import { changeFiles } from '../../../../bench/change-files.mjs';
 import { type CliRun, folderWith, labs } from '../../../cli/labs.ts';
 
@@ -96,14 +96,8 @@ export function seeing(value: string, declarations = ''): string {
 export class EditedModule {
   readonly folder = folderWith(FILES);
   readonly cache = join(folderWith({}), 'labs');
-  readonly #env: Record<string, string>;
+  readonly #env = { XDG_CACHE_HOME: join(this.cache, '..'), NODE_DEBUG: 'child_process' };
   #number = 1000;
-
-  /** @param root that of another Go than the installed one. */
-  constructor(root?: string) {
-    const go = root && { GOROOT: root, PATH: `${join(root, 'bin')}${delimiter}${process.env.PATH}` };
-    this.#env = { ...go, XDG_CACHE_HOME: join(this.cache, '..'), NODE_DEBUG: 'child_process' };
-  }
 
   change(changes: Record<string, string | string[] | null>): void {
     changeFiles(this.folder, changes);

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { reportedRuns } from '../../../cli/labs.ts';
 import { MACHINES } from '../../../go/machines.ts';
-import { rootsIn } from './drawn-edits.ts';
 import { EditedModule, TEST } from './edited-module.ts';
 
 const CAPTURES = `package loop
@@ -16,11 +15,11 @@ func First() int {
 `;
 const PRINTS = 'package loop\n\nimport "testing"\n\nfunc TestFirst(t *testing.T) { t.Fatal(First()) }\n';
 
-// The compiler of Go 1.22 forgets the language version after a line directive.
+// The compiler must keep the language version after a line directive, which each of our native copies has.
 test.runIf(MACHINES.includes('native'))(
   'go.mod decides whether the iterations of a loop share its variable',
   async () => {
-    const module = new EditedModule(rootsIn('LABS_TEST_NATIVE_GOROOTS').find((root) => root.includes('1.22')));
+    const module = new EditedModule();
     const firstAfter = async (changes) => {
       module.change(changes);
       return reportedRuns(await module.labs(...TEST, 'TestFirst'))[0].failure.message;

@@ -1,4 +1,3 @@
-import { powerOfTwo } from '../../../../base/portable-math.ts';
 import { READ_MAX } from '../../variables/value.ts';
 import { type GoMemory, type GoType, type GoTypes, KIND } from './go-types.ts';
 
@@ -11,24 +10,20 @@ interface Column {
   isIndirect: boolean;
 }
 
-/** The form of a map's buckets, which Go calls groups since 1.24. */
+/** The form of a map's buckets, which Go calls groups. */
 export interface BucketLayout {
   bucket: GoType;
   keys: Column;
   elements: Column;
-  /** Offset of the pointer to the next bucket; undefined since Go 1.24. */
-  overflow: number | undefined;
 }
 
 const SLOTS = 8;
-/** Up to Go 1.23, lower values of a slot's first byte say that it is empty, or has moved. */
-const TOP_HASH_MIN = 5;
-/** Since Go 1.24, this bit says that a slot is empty. */
+/** This bit of a slot's control byte says that the slot is empty. */
 const IS_EMPTY = 128;
 export const MAP_HEADER_BYTES = 48;
 const TABLE_BYTES = 32;
 
-/** The description of a bucket's type names its parts, so nothing here asks for the version of Go. */
+/** The description of a bucket's type names its parts: `slots`, or `keys` and `elems` in a Go that was built with `mapsplitgroup`. */
 export function layoutOf(types: GoTypes, map: GoType): BucketLayout | undefined {
   const bucket = types.part(map, 2);
   const slots = types.field(bucket, 'slots');
@@ -41,19 +36,19 @@ export function layoutOf(types: GoTypes, map: GoType): BucketLayout | undefined 
     return { type, offset: array.offset + field.offset, stride: item.size, isIndirect: field.type.size < type.size };
   };
   const [keys, elements] = [column(types.part(map, 0), 'keys', 'key'), column(types.part(map, 1), 'elems', 'elem')];
-  return keys && elements && { bucket, keys, elements, overflow: types.field(bucket, 'overflow')?.offset };
+  return keys && elements && { bucket, keys, elements };
 }
 
 /**
  * The addresses of a map's buckets.
  *
  * @param watch hears of other memory that the answer depends on.
- * @see Go's runtime/map.go up to 1.23, and internal/runtime/maps since then
+ * @see Go's internal/runtime/maps
  */
 export function bucketsOf(
   types: GoTypes,
   map: number,
-  { bucket, overflow }: BucketLayout,
+  { bucket }: BucketLayout,
   watch: (at: number, size: number) => void,
 ): number[] {
   const buckets: number[] = [];
@@ -63,14 +58,7 @@ export function bucketsOf(
     }
   };
   const [first, second] = [types.word(map + 16), types.word(map + 24)];
-  if (overflow !== undefined) {
-    const count = powerOfTwo((types.word(map + 8) >>> 8) & 255);
-    const growsToSameSize = (types.word(map + 8) & 8) !== 0;
-    add(first, count);
-    // A map that grows has a part of its keys in the old buckets.
-    add(second, growsToSameSize ? count : count / 2);
-    for (let index = 0; index < buckets.length; index++) add(types.word(buckets[index]! + overflow), 1);
-  } else if (second === 0) add(first, 1);
+  if (second === 0) add(first, 1);
   else if (second <= READ_MAX.items) {
     watch(first, 8 * second);
     for (const table of new Set(Array.from({ length: second }, (_, index) => types.word(first + 8 * index)))) {
@@ -89,9 +77,8 @@ export function slotsOf({ view }: GoMemory, bucket: number, layout: BucketLayout
     return isIndirect ? view.getUint32(at, true) : at;
   };
   for (let slot = 0; slot < SLOTS; slot++) {
-    const mark = view.getUint8(bucket + slot);
-    const isUsed = layout.overflow === undefined ? (mark & IS_EMPTY) === 0 : mark >= TOP_HASH_MIN;
-    if (isUsed) slots.push([addressIn(layout.keys, slot), addressIn(layout.elements, slot)]);
+    if ((view.getUint8(bucket + slot) & IS_EMPTY) === 0)
+      slots.push([addressIn(layout.keys, slot), addressIn(layout.elements, slot)]);
   }
   return slots;
 }

@@ -46,7 +46,6 @@ export interface GoField {
 /** Offsets in the part that all descriptions of types have. Their own part follows it. */
 const AT = { flags: 20, kind: 23, name: 40, pointerToThis: 44, own: 48 } as const;
 const HAS_EXTRA_STAR = 2;
-/** A bit of the kind up to Go 1.25, and of the flags since then. */
 const IS_DIRECT = 32;
 const FIELD_BYTES = 24;
 const FIELDS_MAX = 200;
@@ -82,7 +81,7 @@ export class GoTypes {
     const { view } = this.#memory;
     const [flags, kind] = [view.getUint8(address + AT.flags), view.getUint8(address + AT.kind)];
     const name = this.#text(this.#base + this.word(address + AT.name)).slice(flags & HAS_EXTRA_STAR ? 1 : 0);
-    type = { address, name, kind: kind & 31, size: this.word(address), isDirect: ((flags | kind) & IS_DIRECT) !== 0 };
+    type = { address, name, kind: kind & 31, size: this.word(address), isDirect: (flags & IS_DIRECT) !== 0 };
     if (this.#types.size === TYPES_MAX) this.#types.clear();
     this.#types.set(address, type);
     return type;

@@ -19,8 +19,7 @@ const PIECE_ITEMS = 32;
 export const KEY_CHARS = 200;
 const NO_KEYS: readonly string[] = [];
 const NOWHERE: Place = [0, 0];
-const ANY_BYTES = 16;
-/** A node of the trie that `sync.Map` is since Go 1.24. */
+/** A node of the trie that `sync.Map` is. */
 const TRIE = { overflow: 8, key: 16, value: 32, entryBytes: 48 } as const;
 
 const NS_PER_MS = 1e6;
@@ -219,7 +218,7 @@ export class GoValues {
     return target === undefined ? UNREAD : this.#follow(target, types.word(at + inner.offset));
   }
 
-  /** An `atomic.Pointer[T]` begins with a field of the type `[0]*T`, except in Go 1.19.0 and 1.19.1. */
+  /** An `atomic.Pointer[T]` begins with a field of the type `[0]*T`. */
   #targetOf(pointer: GoType): GoType | undefined {
     const [first] = this.#types.fields(pointer);
     return first?.type.kind === KIND.array ? this.#types.part(this.#types.part(first.type)) : undefined;
@@ -245,7 +244,7 @@ export class GoValues {
     const root = trie && types.field(trie.type, 'root');
     const branch = root && this.#targetOf(root.type);
     const children = branch && types.field(branch, 'children');
-    if (trie === undefined || root === undefined || children === undefined) return this.#olderSyncMap(type, at);
+    if (trie === undefined || root === undefined || children === undefined) return UNREAD;
     const nodes = [types.word(at + trie.offset + root.offset)];
     for (let node = nodes.pop(); node !== undefined; node = nodes.pop()) {
       if (node === 0) continue;
@@ -255,32 +254,6 @@ export class GoValues {
       this.#watch(node, isEntry ? TRIE.entryBytes : children.offset + size);
       for (let child = start; child < start + size; child += 8) nodes.push(types.word(child));
       if (isEntry) map.add(this.#content(node + TRIE.key, false), this.#content(node + TRIE.value, false), NOWHERE);
-    }
-    return map.compound;
-  }
-
-  /** Up to Go 1.23, `dirty` has all keys unless it is nil. Otherwise `read` points to a struct that begins with the map. */
-  #olderSyncMap(type: GoType, at: number): Value {
-    const types = this.#types;
-    const [read, dirty] = [types.field(type, 'read'), types.field(type, 'dirty')];
-    const layout = dirty && layoutOf(types, dirty.type);
-    if (read === undefined || dirty === undefined || layout === undefined) return UNREAD;
-    const readOnly = types.word(at + read.offset + read.type.size - 8);
-    const header = types.word(at + dirty.offset) || (readOnly && types.word(readOnly));
-    const map = new MapBuilder(NOWHERE);
-    if (header === 0) return map.compound;
-    this.#watch(header, MAP_HEADER_BYTES);
-    for (const bucket of bucketsOf(types, header, layout, (start, size) => this.#watch(start, size))) {
-      if (!this.#cells.spend()) return UNREAD;
-      this.#watch(bucket, layout.bucket.size);
-      for (const [key, element] of slotsOf(this.#memory, bucket, layout)) {
-        const entry = types.word(element);
-        this.#watch(entry, 8);
-        const value = types.word(entry);
-        // A deleted key points to nothing, or to an interface that is nil.
-        if (value === 0 || types.word(value) === 0) continue;
-        map.add(this.#content(key, false), this.#content(value, false), [value, ANY_BYTES]);
-      }
     }
     return map.compound;
   }

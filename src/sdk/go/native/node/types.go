@@ -87,9 +87,8 @@ func valueIn(value *interface{}) goValue {
 }
 
 func (i *goInterface) as(t *goType) goValue {
-	// A bit of the kind up to Go 1.25, and of the flags since then.
 	const isDirect = 32
-	if t != nil && (t.flags|t.kinds)&isDirect != 0 {
+	if t != nil && t.flags&isDirect != 0 {
 		return goValue{t, unsafe.Pointer(&i.data)}
 	}
 	return goValue{t, i.data}

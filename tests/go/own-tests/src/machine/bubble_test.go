@@ -1,5 +1,3 @@
-//go:build go1.25
-
 //go:debug asynctimerchan=0
 package machine
 
