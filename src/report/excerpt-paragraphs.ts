@@ -76,8 +76,12 @@ export function excerptParagraphs(
   return quoted.toSpliced(table.position, 0, tableParagraphs(table, order, setting.columns)).flat();
 }
 
-/** A history with a gap would mislead, so a table is shown whole or not at all. */
-function tableParagraphs({ title, rows }: FactTable, order: number, columns: number | undefined): CodeParagraph[] {
+/** A history with a gap would mislead, so a table is shown whole or not at all. Only a story may lose its beginning. */
+function tableParagraphs(
+  { title, rows, isStory }: FactTable,
+  order: number,
+  columns: number | undefined,
+): CodeParagraph[] {
   const width = Math.max(...rows.map(({ who }) => who.length));
   const digits = Math.max(...rows.map(({ event }) => String(event).length));
   const plain = rows.map(({ who, text }) => `${who.padEnd(width)}  ${text}`);
@@ -96,8 +100,13 @@ function tableParagraphs({ title, rows }: FactTable, order: number, columns: num
     role: 'table',
     together,
   });
-  together.push(paragraph('', `${title}:`), ...(hasRoom ? numbered : plain).map((text) => paragraph('  ', text)));
-  return [{ head: '', text: '', rank: 'proof', order: LAST_START, under: together[0] }, ...together];
+  const heading = paragraph('', `${title}:`);
+  const lines = (hasRoom || isStory ? numbered : plain).map((text) => paragraph('  ', text));
+  const optional = isStory ? lines.slice(0, -1) : [];
+  for (const [at, line] of optional.entries()) line.under = lines[at + 1];
+  const omission = optional.length === 0 ? [] : [{ ...paragraph('  ', '...'), standsFor: optional }];
+  together.push(heading, ...omission, ...lines.slice(optional.length));
+  return [{ head: '', text: '', rank: 'proof', order: LAST_START, under: heading }, heading, ...omission, ...lines];
 }
 
 /** `raft.go:41, in vote (a guess)` */

@@ -3,7 +3,7 @@ import { showTimes } from '../../base/show-number.ts';
 import type { Evidence } from '../../testkit/lab-test/failure.ts';
 import type { NamedCall, SuspectResult } from '../../testkit/lab-test/observations/calls.ts';
 import { isSameText } from '../../testkit/lab-test/observations/queries.ts';
-import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
+import { isFirstBoot, type RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedMessage } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { nameOf, showCall } from '../record/describe-step.ts';
@@ -11,7 +11,7 @@ import { type Operation, operationsOf } from '../record/operations.ts';
 import { groupName } from '../record/requests.ts';
 import { shorten } from '../record/shorten.ts';
 import { type ItemChange, storedChanges } from './item-holdings.ts';
-import { occasionOf } from './state-story.ts';
+import { latestChanges, occasionOf, stateChangeRow } from './state-story.ts';
 import { keyEventOf, leavesOf, type Story, type StoryRow } from './story.ts';
 
 const RESULT_CHARS = 100;
@@ -69,6 +69,12 @@ export function resultStory(
     code && times < rightTimes && turn === undefined ? ignoredRow(run, requests, changes, item) : undefined;
   const origin = turn ? rowOf(turn) : (ignored ?? answerRow(run, read, answer, { item, changes }));
   const others = changes.filter((each) => each !== turn).map(rowOf);
+  // Where no server has stored the item, the states tell what the servers have done instead.
+  const steps =
+    changes.length > 0
+      ? []
+      : latestChanges(run, (step) => step.event > from && step.event < read.call && !isFirstBoot(step));
+  const states = steps.slice(0, CHANGES_FIRST).map((step) => stateChangeRow(run, code, step));
   const last = endRow(run, read, until, flaw);
   const calls = earlier.map((each) => callRow(run, each));
   const rows = [
@@ -78,6 +84,7 @@ export function resultStory(
     ...others.slice(0, CHANGES_FIRST),
     ...repeatRows(requests),
     ...others,
+    ...states,
   ];
   return {
     title: item === '' ? `The operations ${FLAWS[flaw].title}` : `The history of ${item}`,
@@ -87,7 +94,7 @@ export function resultStory(
       ...(origin ? [{ ...keyEventOf(run, origin, 'before'), isCause: true } as const] : []),
       keyEventOf(run, last, 'consequence'),
     ].sort((a, b) => a.event - b.event),
-    quoted: origin ? [origin] : [],
+    quoted: [...(origin ? [origin] : []), ...states.slice(0, 1).filter(({ event }) => event !== origin?.event)],
     holdsUnderAnyFaults: true,
   };
 }

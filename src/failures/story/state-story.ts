@@ -19,14 +19,11 @@ export function stateStory(run: RecordedRun, code: ParsedCode | undefined, check
   const step = run.step(checked.event);
   if (step === undefined) return undefined;
   const isOfInvariant = checked.role === 'mistake';
-  const changed = [...stateChangesOf(run).keys()].filter(
-    (each) => each.event <= step.event && (each === step || !isFirstBoot(each)),
-  );
-  const latestFirst = changed.toReversed();
-  // An invariant may compare the nodes, so each one's last change comes before any earlier one.
-  const told = [...new Set([...uniqueBy(latestFirst, ({ node }) => node), ...latestFirst])].slice(0, CHANGES_MAX);
+  const told = latestChanges(run, (each) => each === step || (each.event < step.event && !isFirstBoot(each)));
   const ending = isOfInvariant ? 'and the invariant fails' : 'and then the test fails';
-  const changes = told.map((each) => changeRow(run, code, each, each === step ? `, ${ending}` : ''));
+  const changes = told
+    .slice(0, CHANGES_MAX)
+    .map((each) => stateChangeRow(run, code, each, each === step ? `, ${ending}` : ''));
   const own = changes.find(({ event }) => event === step.event);
   const seen = checked.text.slice(`${run.name(step.node)} `.length);
   const last = own ?? { event: step.event, node: step.node, text: `${seen}, ${ending}` };
@@ -47,7 +44,18 @@ export function stateStory(run: RecordedRun, code: ParsedCode | undefined, check
   };
 }
 
-function changeRow(run: RecordedRun, code: ParsedCode | undefined, step: RecordedStep, outcome: string): StoryRow {
+/** The steps that have changed a state, the latest first. A check may compare the nodes, so each one's last step comes before any earlier one. */
+export function latestChanges(run: RecordedRun, isWanted: (step: RecordedStep) => boolean): RecordedStep[] {
+  const latestFirst = [...stateChangesOf(run).keys()].filter(isWanted).reverse();
+  return [...new Set([...uniqueBy(latestFirst, ({ node }) => node), ...latestFirst])];
+}
+
+export function stateChangeRow(
+  run: RecordedRun,
+  code: ParsedCode | undefined,
+  step: RecordedStep,
+  outcome = '',
+): StoryRow {
   const differences = stateChangesOf(run).get(step) ?? [];
   const text = `${occasionOf(run, step)}${outcome}: ${describeStateChange(differences)}`;
   return { event: step.event, node: step.node, text, site: code && writerOf(code, step, differences) };

@@ -69,8 +69,8 @@ export function storyTable(run: RecordedRun, code: ParsedCode | undefined, story
 function crashRow(run: RecordedRun, stops: readonly [RunRecord['stops'][number], ...RunRecord['stops']]): Row {
   const [{ event, atMs, node }] = stops;
   const moment = event + 0.5;
-  if (stops.length > 1)
-    return { moment, atMs, who: 'faults', text: `crash ${stops.map((each) => run.name(each.node)).join(', ')}` };
+  const crashed = new Set(stops.map((each) => run.name(each.node)));
+  if (crashed.size > 1) return { moment, atMs, who: 'faults', text: `crash ${[...crashed].join(', ')}` };
   const step = run.step(event);
   const { sends = [], replies = [], persists } = step?.node === node ? step : {};
   const names = (places: readonly number[]) =>
