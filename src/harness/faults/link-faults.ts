@@ -110,8 +110,11 @@ export interface LinkQuality {
 
 /** Makes links slower, or lets them duplicate requests or hold them back. */
 export const linkQuality: FaultKind<LinkQuality> = {
-  describe: ({ from, to, change }, name) =>
-    `${formatChange(change)}, on the way from ${from.map(name).join(', ')} to ${to.map(name).join(', ')}`,
+  describe({ from, to, change }, name) {
+    const [senders, receivers] = [from, to].map((nodes) => nodes.map(name).join(', '));
+    const links = senders === receivers ? `among ${senders}` : `on the way from ${senders} to ${receivers}`;
+    return `${formatChange(change)}, ${links}`;
+  },
   groups: ({ from }) => [from],
   isRepair: ({ change }) =>
     Object.entries(change).every(

@@ -17,6 +17,11 @@ import { bundleFiles, type Confinement, listScripts } from './run-steps.ts';
 /** A new file with such a name may change what an import means. */
 const IMPORTABLE = /\.[cm]?[jt]sx?$/;
 
+const GUIDES = {
+  lab: '`labs help own-lab` shows how to write a lab',
+  scenario: '`labs help scenarios` shows how to write a scenario',
+};
+
 type CompiledFile = BundledFile & ScenarioFile;
 
 /**
@@ -100,7 +105,7 @@ function doesNotLoad(path: string, { message, hint, at }: LoadProblem): LabsErro
     'bad-scenario',
     shownText(`${place ?? shownPath(path)}: ${message}${at ? `\n    ${at.text}` : ''}`),
     {
-      hint: shownText(hint) || '`labs help scenarios` shows how to write a scenario',
+      hint: shownText(hint) || GUIDES[['lab.ts', 'hidden.ts'].includes(basename(path)) ? 'lab' : 'scenario'],
     },
   );
 }

@@ -1,10 +1,11 @@
 import { define } from '../../harness/nodes/prelude/define.ts';
 import { Mistake } from '../mistake.ts';
-import { type Complaint, SCRIPT_NAME } from '../protocol.ts';
+import { type Complaint, SCRIPT_NAME, USE } from '../protocol.ts';
 import { assertionDetails, impossibleComparison, isAssertion, showValue } from './assertions.ts';
 import { StudentValues } from './student-values.ts';
 
 const FRAME = new RegExp(`${SCRIPT_NAME}:(\\d+)`, 'g');
+const REPORTED_USE = new RegExp(String.raw`\(${USE}(?:\(\.\.\.\))? , (.*?)\)(?= is not|' as it is)`);
 const SEARCHES = ['every', 'filter', 'find', 'findIndex', 'findLast', 'findLastIndex', 'some'] as const;
 
 /** The promise of a verb. It notices whether the scenario awaits it, and never rejects: a failure ends the run instead. */
@@ -131,7 +132,7 @@ export class Awaits {
     if (!(thrown instanceof Error)) return { message: `it threw ${showValue(thrown)}`, hint: '', line };
     if (!isAssertion(thrown)) {
       const absent = thrown instanceof TypeError && !this.#misuse ? this.studentValues.culprit : undefined;
-      return { message: `${thrown.name}: ${thrown.message}`, hint: '', line, absent };
+      return { message: `${thrown.name}: ${asWritten(thrown.message)}`, hint: '', line, absent };
     }
     if (this.#misuse) return this.#misuse;
     const [floating] = isOutsideOfBody ? [] : this.#floating;
@@ -151,6 +152,11 @@ export class Awaits {
       loose?.line && `the ${loose.verb}() in line ${this.sourceLines[loose.line - 1]} has not been awaited yet`;
     return { ...assertionDetails(thrown), hint: hint || '', line };
   }
+}
+
+/** V8 quotes a value that is iterated or destructured together with the call that `instrument` has put before it. */
+function asWritten(message: string): string {
+  return String(message).replace(REPORTED_USE, '$1');
 }
 
 function unawaited({ verb, line }: Call): Complaint {

@@ -89,6 +89,7 @@ describe('a mistake in a model or an invariant gives no verdict', () => {
     ['({ state: state ?? value, result: state ?? value })', 'value', '{ state, result }', 'steps:'],
     ["['propose', random", "['prepose', random", "no method of the clerk 'prepose'", 'draw:'],
     ['if (state === undefined) continue;', '', 'TypeError', 'assert.ok'],
+    ['for (const [at', 'const own = { n: 5 }; [...own.n]; for (const [at', ': own.n is not iterable', 'for (const [at'],
     ['for (const [at', 'return true; for (const [at', 'returns true', 'invariant'],
     ['state ?? value, result', 'Math.random() < 2 ? state ?? value : 0, result', 'uses Math.random', 'steps:'],
     ['for (const [at', 'Date.now(); for (const [at', 'uses the clock', 'for (const [at'],
