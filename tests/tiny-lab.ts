@@ -82,3 +82,49 @@ export const STAFF_FILES = {
   'lab/solution/tally.ts': tally(),
   'lab/bugs.json': '[]',
 };
+
+/** The same submission in Go. @param save the statement that follows each addition. */
+export function tallyInGo(save = 's.env.Persister.Save([]byte(strconv.Itoa(s.total)))'): Record<string, string> {
+  const code = `package tally
+
+import (
+	"strconv"
+	"sync"
+
+	"course/lab"
+)
+
+type Server struct {
+	mu    sync.Mutex
+	env   lab.Env
+	total int
+}
+
+func MakeServer(env lab.Env) *Server {
+	total, _ := strconv.Atoi(string(env.Persister.Read()))
+	return &Server{env: env, total: total}
+}
+
+func (s *Server) Add(amount int) int {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.total += amount
+	${save}
+	return s.total
+}
+
+func (s *Server) State() int {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.total
+}
+`;
+  return { 'go.mod': 'module course\n\ngo 1.27\n', 'tally/tally.go': code };
+}
+
+export const LAB_FOR_BOTH = LAB_TS.replace("name: 'tally',", "name: 'tally', languages: ['typescript', 'go'],");
+
+/** The same files, inside a folder. */
+export function inFolder(folder: string, files: Record<string, string>): Record<string, string> {
+  return Object.fromEntries(Object.entries(files).map(([path, text]) => [`${folder}/${path}`, text]));
+}

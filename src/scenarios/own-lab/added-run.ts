@@ -64,8 +64,9 @@ export class AddedRun extends Workload {
   }
 
   /** Makes the final checks. */
-  end(): Promise<void> {
+  async end(): Promise<void> {
     const driver = this.#driver;
-    return this.checkFinally(() => (this.#verbs ??= driver.strict('the cluster', setupAround(driver, this).verbs)));
+    await this.checkFinally(() => (this.#verbs ??= driver.strict('the cluster', setupAround(driver, this).verbs)));
+    await this.cluster.expectStatesShown();
   }
 }

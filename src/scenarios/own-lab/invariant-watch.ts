@@ -2,8 +2,11 @@ import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
 import type { World } from '../../harness/world.ts';
 import { BUSY_TOPIC, STATE_TOPIC } from '../../sdk/programs/lab-node.ts';
-import { evidence } from '../../testkit/lab-test/failure.ts';
+import { type Evidence, evidence } from '../../testkit/lab-test/failure.ts';
 import type { DeclaredLab } from '../../testkit/lab-test/user-scenario.ts';
+import { endsWithin } from '../../testkit/lab-test/within.ts';
+import { ANSWER_MS } from '../../testkit/servers/await-answer.ts';
+import { doubtfulScenario } from '../play/verdicts.ts';
 import type { Returned } from '../protocol.ts';
 import type { Invariant, LabCode } from './lab-code.ts';
 import { ruleOf } from './record.ts';
@@ -18,6 +21,9 @@ export class InvariantWatch implements Observer {
   readonly #invariants: readonly Invariant[];
   readonly #states = new Map<SimNode, Returned>();
   readonly #busy = new Set<SimNode>();
+  /** The latest step that has shown a state, until the invariants have seen it. */
+  #unchecked: Evidence | undefined;
+  #onCheck: (() => void) | undefined;
 
   constructor(world: World, lab: DeclaredLab, code: LabCode, kinds: ReadonlyMap<string, readonly SimNode[]>) {
     this.#world = world;
@@ -26,6 +32,32 @@ export class InvariantWatch implements Observer {
     const ids = Object.entries(lab.rules ?? {}).flatMap(([id, { invariant }]) => (invariant ? id : []));
     const valuesRule = ruleOf(lab, 'complete-values');
     this.#invariants = ids.map((id) => ({ id, rule: ruleOf(lab, id), valuesRule }));
+  }
+
+  /** The nodes that keep the invariants from being checked. */
+  get busy(): SimNode[] {
+    return this.#invariants.length === 0 ? [] : [...this.#busy];
+  }
+
+  /**
+   * Waits for a moment at which all nodes show their states. An older state will not do: a node may have passed a token on
+   * while it held its lock, and then two nodes seem to have it.
+   *
+   * @throws Inconclusive if there is no such moment, as when nodes free their locks only to take them again.
+   */
+  async catchUp(): Promise<void> {
+    this.#check();
+    if (this.busy.length === 0) return;
+    const checked = new Promise<void>((resolve) => {
+      this.#onCheck = resolve;
+    });
+    if (await endsWithin(this.#world, ANSWER_MS, checked)) return;
+    throw doubtfulScenario({
+      message: 'the invariants cannot be checked, because the nodes never show their states at the same time',
+      expected: '',
+      actual: `for ${ANSWER_MS / 1000} s after the test, the method State of some node was always waiting`,
+      hint: 'free the lock that State takes before you call a peer or sleep',
+    });
   }
 
   onStop(node: SimNode): void {
@@ -41,10 +73,16 @@ export class InvariantWatch implements Observer {
     this.#busy.delete(node);
     const shown = { node: node.spec.name, method: 'state', args: '[]', result: state };
     this.#states.set(node, shown);
-    const step = evidence('mistake', { node, event: this.#world.event }, 'shows its state');
-    for (const invariant of this.#invariants) {
-      if (this.#busy.size === 0) this.#code.checkInvariant(invariant, this.#byKind(this.#states), step);
-    }
+    this.#unchecked = evidence('mistake', { node, event: this.#world.event }, 'shows its state');
+    this.#check();
+  }
+
+  #check(): void {
+    const step = this.#unchecked;
+    if (step === undefined || this.#busy.size > 0) return;
+    this.#unchecked = undefined;
+    for (const invariant of this.#invariants) this.#code.checkInvariant(invariant, this.#byKind(this.#states), step);
+    this.#onCheck?.();
   }
 
   #byKind(states: States): Map<string, (Returned | null)[]> {

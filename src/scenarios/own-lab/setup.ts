@@ -21,7 +21,16 @@ import { workloadVerbs } from './workload-verbs.ts';
 export function ownLabSetup(driver: Driver, lab: DeclaredLab, options: UserScenario['options']): Setup {
   const cluster = new OwnCluster(driver.world, lab, new LabCode(driver), options);
   const setup = setupAround(driver, new Workload(cluster, driver.strict('random', randomVerbs(driver.world, 'draws'))));
-  return { ...setup, blame: (words) => brokenBy(ruleOf(lab, options.rule), words, cluster.lastSeen()) };
+  const endFaults = (): void => {
+    driver.world.removeCrashPoints();
+    setup.context.faults.endAll();
+    cluster.resume(...cluster.clerks.filter(isPaused));
+  };
+  return {
+    ...setup,
+    after: () => cluster.expectStatesShown(endFaults),
+    blame: (words) => brokenBy(ruleOf(lab, options.rule), words, cluster.lastSeen()),
+  };
 }
 
 /** The verbs of a lecturer's lab, for a test or for a final check. */

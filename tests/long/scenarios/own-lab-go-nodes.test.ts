@@ -1,0 +1,118 @@
+import { describe, expect, test } from 'vitest';
+import { labs } from '../../cli/in-process.ts';
+import { folderWith, reportedRuns } from '../../cli/labs.ts';
+import { hasGo } from '../../go/has-go.ts';
+import { labConfig } from '../../tiny-lab.ts';
+
+/** Each test tells node 0 how to pass its token to node 1, and then waits. */
+const TESTS = {
+  locked: "await pass('locked');",
+  copied: "await pass('copied');",
+  'cut-off': "cluster.partition([other]); await pass('locked');",
+  'copied-when-cut-off': "cluster.partition([other]); await pass('copied');",
+  'peer-down': "cluster.crash(other); await pass('locked');",
+  'never-unlocked': "await pass('never unlocked');",
+  'always-locked': "await pass('always locked'); await cluster.sleep(30); await other.pass('always locked');",
+  filtered: `const seen = [];
+    cluster.drop({ kind: 'request', where: ({ method, body }) => seen.push([method, body]) < 0 });
+    await pass('locked');
+    await cluster.sleep(100);
+    assert.equal(JSON.stringify(seen[0]), '["Take",{"ownerID":0,"hops":{"é":1}}]');`,
+};
+
+const LAB = `import assert from 'node:assert/strict';
+import { defineLab } from 'labs/lab';
+
+const lab = defineLab({
+  name: 'token',
+  title: 'A token',
+  languages: ['go'],
+  nodes: { node: { make: 'makeNode', count: 2, methods: ['pass', 'state'] } },
+  rules: { single: { sentence: 'one node has it', invariant: ({ node }) => assert.ok(!(node[0] && node[1])) } },
+  parts: { ring: { title: 'Ring', seeds: 1 } },
+});
+${Object.entries(TESTS)
+  .map(
+    ([name, body]) => `lab.test('ring/${name}', async (cluster) => {
+  const [{ pass }, other] = cluster.nodes.node;
+  ${body}
+  await cluster.sleep(5000);
+});`,
+  )
+  .join('\n')}`;
+
+const CODE = `package token
+
+import (
+	"sync"
+	"time"
+
+	"course/lab"
+)
+
+type Token struct {
+	OwnerID int
+	Hops    map[string]int
+}
+
+type Node struct {
+	mu    sync.Mutex
+	env   lab.Env
+	hasIt bool
+}
+
+func MakeNode(env lab.Env) *Node { return &Node{env: env, hasIt: env.Me == 0} }
+
+func (n *Node) State() bool {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return n.hasIt
+}
+
+func (n *Node) Take(_, _ *Token) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	n.hasIt = true
+}
+
+func (n *Node) Pass(how string) { go n.pass(how) }
+
+func (n *Node) pass(how string) {
+	for how == "always locked" {
+		n.mu.Lock()
+		time.Sleep(100 * time.Millisecond)
+		n.mu.Unlock()
+	}
+	n.mu.Lock()
+	for !n.env.Peers["node"][1].Call("Node.Take", &Token{Hops: map[string]int{"é": 1}}, &Token{}) {
+	}
+	for how == "never unlocked" {
+		time.Sleep(time.Second)
+	}
+	n.hasIt = how == "copied"
+	n.mu.Unlock()
+}
+`;
+
+describe.skipIf(!hasGo())('nodes in Go', () => {
+  const cwd = folderWith({
+    'grading.config.json': labConfig(),
+    'lab/lab.ts': LAB,
+    'go.mod': 'module course\n\ngo 1.27\n',
+    'token/token.go': CODE,
+  });
+
+  test.for([
+    ['may hold a lock across a call', 'locked', 'passed'],
+    ['may wait with a lock for a peer that is cut off', 'cut-off', 'passed'],
+    ['may wait with a lock for a peer that is down', 'peer-down', 'passed'],
+    ['break an invariant when they free their lock', 'copied', 'failed', 'token.single'],
+    ['break it even if they hold the lock until the test ends', 'copied-when-cut-off', 'failed', 'token.single'],
+    ['fail if they never free it', 'never-unlocked', 'failed', 'token.every-call-returns'],
+    ['do not pass if one of them always has its lock', 'always-locked', 'inconclusive'],
+    ['send bodies that filters can read', 'filtered', 'passed'],
+  ])('%s', async ([, name, status, rule]) => {
+    const runs = reportedRuns(await labs(['test', `ring/${name}`, '--reporter', 'json'], { cwd }));
+    expect(runs, runs[0]?.failure?.message).toMatchObject([{ status, ...(rule && { failure: { rule } }) }]);
+  });
+});
