@@ -32,9 +32,9 @@ const describe = ({ earned, of, rules, status }) =>
   [`${earned} of ${of}`, ...rules, ...(status ? [status] : [])].join(', ');
 
 /** A part has its default points, unless the entry chooses tests. Then each of these has one point. */
-function configOf({ year, part, tests }) {
+function configOf({ year, part, tests, seeds }) {
   const points = tests && { points: tests.length, tests: Object.fromEntries(tests.map((id) => [`${part}/${id}`, 1])) };
-  return { version: 1, course: year, ...(points && { parts: { [part]: points } }) };
+  return { version: 1, course: year, ...(seeds && { grade: { seeds } }), ...(points && { parts: { [part]: points } }) };
 }
 
 function outcomeOf(grade) {
