@@ -48,7 +48,7 @@ function writeHistory(path, workload, bytes) {
   const file = openSync(path, 'w');
   const open = new Map();
   let index = 0;
-  for (let written = 0; written < bytes; ) {
+  for (let written = 0; written < bytes;) {
     let text = '';
     while (text.length < 100_000) {
       const process = random.int(0, CLIENTS - 1);

@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
-import { optimiseEarly, SHORT_LIVED_CODE } from '../dist/base/engine-options.js';
+import { SHORT_LIVED_CODE } from '../dist/base/engine-options.js';
 import { packagePath } from '../dist/base/package-path.js';
 import { tokenOf } from '../dist/execution/token.js';
 import { hostFor } from '../dist/harness/nodes/host-for.js';
@@ -135,7 +135,6 @@ async function countFalseAlarms(words, scratch) {
 
 export async function run([mode, ...words]) {
   for (const flag of SHORT_LIVED_CODE) setFlagsFromString(flag);
-  optimiseEarly();
   if (mode === undefined) return compareTimes();
   if (mode !== 'correct') throw new Error(`the benchmark races has no mode '${mode}'; expected: correct, or none`);
   const scratch = mkdtempSync(join(tmpdir(), 'labs-bench-'));

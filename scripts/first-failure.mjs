@@ -8,7 +8,7 @@ export async function firstFailure(options) {
     ...plannedRun,
     variation: { ...plannedRun.variation, checks: 'strict' },
   }));
-  for (let plannedRuns = strict; plannedRuns.length > 0; ) {
+  for (let plannedRuns = strict; plannedRuns.length > 0;) {
     const results = await runPlan({ ...options, plannedRuns, rules: { stopsAt: 'any' } });
     const failed = results.find(({ run }) => run.failure !== null && VERDICTS[run.status] === 'failed');
     if (failed !== undefined) return failed;

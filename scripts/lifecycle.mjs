@@ -34,7 +34,7 @@ function npm(command) {
 }
 
 function build() {
-  if (!existsSync('node_modules/typescript-7')) npm('ci --include=dev --ignore-scripts --no-audit --no-fund');
+  if (!existsSync('node_modules/typescript')) npm('ci --include=dev --ignore-scripts --no-audit --no-fund');
   npm('run build');
 }
 

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { LabsError, orError } from '../src/base/errors.ts';
 import { CourseSecret } from '../src/class/record/course-secret.ts';

@@ -14,7 +14,6 @@ const TOOLS: Readonly<Record<string, () => boolean>> = {
   'bubblewrap that may make namespaces': () => runs('bwrap', '--unshare-all', '--ro-bind', '/', '/', 'true'),
   ...Object.fromEntries(['redis-server', 'make', 'zsh', 'fish'].map((name) => [name, () => runs(name, '--version')])),
   'the rights of root': () => process.getuid?.() === 0,
-  'Node 24 (npm ci --prefix tests/node-24)': () => isInstalled('node-24'),
   'the Solidity compiler (npm ci --prefix tests/solc)': () => isInstalled('solc'),
 };
 

@@ -1,6 +1,6 @@
 import { chmodSync, cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { extract } from 'tar';
+import { extractSync } from 'tar';
 import { filesBelow } from '../src/base/files-below.ts';
 import { packagePath } from '../src/base/package-path.ts';
 import { remembered } from '../src/base/remembered.ts';
@@ -13,7 +13,7 @@ export const OLD_DATA = packagePath('tests', 'fixtures', 'old-data');
 export function oldData(commit: string): string {
   const folder = folderWith({});
   const archive = join(OLD_DATA, commit, 'files.tar.gz');
-  extract({ file: archive, cwd: folder, sync: true });
+  extractSync({ file: archive, cwd: folder });
   cpSync(join(OLD_DATA, commit), folder, { recursive: true, filter: (path) => path !== archive });
   for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' })) chmodSync(join(folder, name), 0o755);
   return folder;

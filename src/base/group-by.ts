@@ -1,13 +1,6 @@
-/** The items by their keys, both in the order of the items. Node 20 has no `Map.groupBy`. */
+/** The items by their keys, both in the order of the items. No group is empty, which the type of `Map.groupBy` does not say. */
 export function groupBy<Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, [Item, ...Item[]]> {
-  const groups = new Map<Key, [Item, ...Item[]]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [item]);
-    else group.push(item);
-  }
-  return groups;
+  return Map.groupBy(items, (item) => keyOf(item)) as Map<Key, [Item, ...Item[]]>;
 }
 
 /** The same without the keys. */

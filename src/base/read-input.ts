@@ -46,7 +46,7 @@ export function readInput(kind: keyof typeof INPUT_BYTES_MAX, path: string): Buf
     const { size } = fstatSync(fd);
     if (size > bytesMax) throw tooLarge(kind, path, showNumber(size));
     let bytes = Buffer.allocUnsafe(size + 1);
-    for (let length = 0; ; ) {
+    for (let length = 0; ;) {
       // A pipe or a device has no size.
       if (length === bytes.length) bytes = Buffer.concat([bytes], Math.min(2 * length + CHUNK_BYTES, bytesMax + 1));
       const read = readSync(fd, bytes, length, bytes.length - length, null);
@@ -70,7 +70,7 @@ export function* readInputLines(kind: keyof typeof INPUT_BYTES_MAX, path: string
     const { size } = fstatSync(fd);
     if (size > bytesMax) throw tooLarge(kind, path, showNumber(size));
     let begun: Buffer[] = [];
-    for (let length = 0; ; ) {
+    for (let length = 0; ;) {
       const room = Buffer.allocUnsafe(CHUNK_BYTES);
       const chunk = room.subarray(0, readSync(fd, room));
       if (chunk.length === 0) break;

@@ -1,4 +1,3 @@
-// Version 4: the current one adds 100 ms to every command, and on Node 20 takes quadratic time for a long line.
 import stringWidth from 'string-width';
 
 /** Printable ASCII, and the punctuation and box drawing of our own texts. Each of these characters takes one column. */

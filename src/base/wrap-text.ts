@@ -68,7 +68,7 @@ export function firstRows(text: string, rows: number, columns: number = Number.P
 /** The longest beginning of a line without colours that has at most this width. */
 export function cutTo(line: string, width: number): string {
   const characters = [...line].slice(0, width);
-  for (let excess = textWidth(characters.join('')) - width; excess > 0; ) excess -= textWidth(characters.pop() ?? ' ');
+  for (let excess = textWidth(characters.join('')) - width; excess > 0;) excess -= textWidth(characters.pop() ?? ' ');
   return characters.join('');
 }
 

@@ -3,20 +3,18 @@ import { printNotes } from '../base/print-notes.ts';
 /**
  * The last day on which a major version of Node gets security updates, as YYYY-MM-DD.
  *
- * Up to 26, an even version is supported until the end of April three years after its release, and an odd one until 1 June
- * after its release. From 27 on, each version is named after its year, and is supported for three years.
+ * Each version from 26 on is supported until the end of April three years after its release.
  *
  * @see https://github.com/nodejs/Release#release-schedule
  */
 function endOfSupport(major: number): string {
-  if (major >= 27) return `${2003 + major}-04-30`;
-  return major % 2 === 0 ? `${2016 + major / 2}-04-30` : `${2014 + (major - 1) / 2}-06-01`;
+  return `${2003 + major}-04-30`;
 }
 
 /**
  * A warning for those who run other people's code on this Node; undefined while it gets security updates.
  *
- * @param version such as `20.19.0`.
+ * @param version such as `26.15.1`.
  */
 export function oldNodeWarning(version: string, today: Date): string | undefined {
   const major = Number.parseInt(version, 10);

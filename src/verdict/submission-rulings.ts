@@ -18,9 +18,7 @@ export interface SubmissionFacts {
 }
 
 type Decision =
-  | { is: 'review'; question: string }
-  | { is: 'missing' | 'incomplete' }
-  | { is: 'scored'; factor: number };
+  { is: 'review'; question: string } | { is: 'missing' | 'incomplete' } | { is: 'scored'; factor: number };
 
 interface SubmissionRuling extends Named {
   decide(facts: SubmissionFacts): Decision | false | undefined;

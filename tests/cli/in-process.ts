@@ -17,8 +17,8 @@ let previous: Promise<unknown> = Promise.resolve();
  * command gets a process of its own if it needs another environment, or if its workers print.
  */
 export function labs(args: readonly string[], options: Parameters<typeof inOwnProcess>[1] = {}): Promise<CliRun> {
-  const { cwd = packagePath(), node, env = {} } = options;
-  const fitsHere = node === undefined && Object.keys(env).every((name) => READ_ANEW.includes(name));
+  const { cwd = packagePath(), env = {} } = options;
+  const fitsHere = Object.keys(env).every((name) => READ_ANEW.includes(name));
   if (!fitsHere || args.includes('--verbose')) return inOwnProcess(args, options);
   const run = previous.then(() => runHere(args, cwd, env));
   previous = run.catch(() => {});

@@ -14,13 +14,12 @@ export interface CliRun {
 
 interface StartOptions {
   cwd?: string;
-  node?: string;
   env?: Record<string, string>;
 }
 
 /** Starts the built command line as a user would, without colour. The output is text. */
-export function startLabs(args: readonly string[], { cwd = packagePath(), node, env }: StartOptions = {}) {
-  const child = spawn(node ?? process.execPath, [packagePath('bin', 'labs.js'), ...args], {
+export function startLabs(args: readonly string[], { cwd = packagePath(), env }: StartOptions = {}) {
+  const child = spawn(process.execPath, [packagePath('bin', 'labs.js'), ...args], {
     cwd,
     env: { ...process.env, NO_COLOR: '1', NODE_OPTIONS: '', GITHUB_ACTIONS: '', ...env },
     stdio: ['ignore', 'pipe', 'pipe'],

@@ -33,7 +33,7 @@ export async function simulatedAnswers(module, test = ELECTION) {
   return lines.filter((line) => line.includes(' → '));
 }
 
-export function realAnswers(module, node = process.execPath) {
+export function realAnswers(module) {
   const main = join(folderWith({ 'main.mjs': module + printing('log') }), 'main.mjs');
-  return execFileSync(node, ['--no-warnings', main], { encoding: 'utf8' }).trimEnd().split('\n');
+  return execFileSync(process.execPath, ['--no-warnings', main], { encoding: 'utf8' }).trimEnd().split('\n');
 }

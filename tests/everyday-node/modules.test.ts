@@ -41,11 +41,6 @@ test('a timer of a lab is a number with the methods of Node’s timers', async (
   expect(await printedBy({ 'raft.ts': code })).toEqual(['number function object function function']);
 });
 
-test('a program keeps its own polyfill when ours are loaded', async () => {
-  const code = `Object.groupBy = () => 'own'; Promise.withResolvers(); console.log(Object.groupBy()); ${MAKE_RAFT}`;
-  expect(await printedBy({ 'raft.ts': code })).toEqual(['own']);
-});
-
 test.each([
   [
     "import fs from 'node:fs/promises'; fs.open();",

@@ -61,7 +61,6 @@ undeclared = 1
 const copy = structuredClone(JSON.parse('{"__proto__":1}')); copy.__proto__ = 2; return copy
 `;
 
-/** Node 20 lacks these, so only a newer Node can answer. */
 const OF_LANGUAGE = String.raw`
 const { promise, resolve } = Promise.withResolvers(); resolve(1); return [await promise, await Promise.try((x) => x, 2)]
 return [Object.groupBy([1, 2, 3], (n) => n % 2), [...Map.groupBy([1, 2], String)], await Array.fromAsync([Promise.resolve(1)])]
@@ -70,11 +69,12 @@ return [[1, 2].values().reduce((a, b) => a + b), Iterator.from([1]).some(Boolean
 const [a, b] = [new Set([1, 2]), new Set([2, 3])]; return [...[a.union(b), a.intersection(b), a.difference(b), a.symmetricDifference(b)].map((s) => [...s]), a.isSubsetOf(b), a.isSupersetOf(a), a.isDisjointFrom(b), util.inspect(a)]
 const view = new DataView(new ArrayBuffer(2)); view.setFloat16(0, 1.337); return [RegExp.escape('a.b\n'), Math.f16round(1.337), view.getFloat16(0), [...new Float16Array([1.337])]]
 const a = new Uint8Array([1, 2]).buffer, b = a.transfer(3); return [a.detached, a.byteLength, b.detached, [...new Uint8Array(b.transferToFixedLength())]]
+const copy = structuredClone(new Float16Array([1.5])); return [copy instanceof Float16Array, [...copy], new Map().getOrInsert('a', 1), Error.isError(new Error())]
 `;
 
 /** An ES module whose `answers()` resolves to each use with its value, or with the name of its error. */
-export function moduleOfUses({ withLanguage = false } = {}): string {
-  const uses = (withLanguage ? OF_LANGUAGE + OF_MODULES : OF_MODULES).split('\n').filter(Boolean);
+export function moduleOfUses(): string {
+  const uses = (OF_LANGUAGE + OF_MODULES).split('\n').filter(Boolean);
   return `
 import assert from 'assert';
 import strict from 'node:assert/strict';

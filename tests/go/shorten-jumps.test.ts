@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { encoded } from '../../src/harness/nodes/go/wasm-format.ts';
 import { compileModule, instantiate } from '../../src/harness/nodes/go/web-assembly.ts';
@@ -58,13 +58,13 @@ test.each([
   expect(shortenJumps(moduleWith(FORWARD_AND_BACK, code)).includes(FIRST_JUMP)).toBe(true);
 });
 
-test('a function takes the same way as before, after whichever call it goes on', () => {
+test('a function takes the same way as before, after whichever call it goes on', async () => {
   const pieces = fc.array(fc.record({ target: fc.nat(200), calls: fc.boolean() }), {
     minLength: 1,
     maxLength: 200,
     size: 'max',
   });
-  fc.assert(
+  await fc.assert(
     fc.property(pieces, fc.array(fc.integer(), { minLength: 10 }), (all, fuels) => {
       const entries = [...all.keys()].filter((at) => all[at - 1]?.calls ?? true);
       const file = moduleWith(all);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { encoded } from '../../src/harness/nodes/go/wasm-format.ts';
 import { skim } from '../../src/submission/go/rewrite/skim.ts';
@@ -18,8 +18,8 @@ const plain = fc.oneof(
 );
 const stop = fc.constantFrom([OP.call, 1], [OP.i64Const, 0x80, 0x80, 1], [OP.brTable, 0, 0], [OP.prefix, 10, 0, 0], []);
 
-test('skimming stops at the first call, long constant or rare instruction, and never in an operand', () => {
-  fc.assert(
+test('skimming stops at the first call, long constant or rare instruction, and never in an operand', async () => {
+  await fc.assert(
     fc.property(fc.array(plain), stop, (before, last) => {
       expect(skim(Uint8Array.from([...before.flat(), ...last]), 0)).toBe(before.flat().length);
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { applyChange, asValue, noVariables } from '../../src/failures/own-code/variable.ts';
 import { GoVariables } from '../../src/harness/nodes/go/variables/go-variables.ts';
@@ -19,7 +19,7 @@ const { value } = fc.letrec<{ value: Value }>((tie) => ({
   ),
 }));
 
-test('the changes between readings lead to the last reading', () => {
+test('the changes between readings lead to the last reading', async () => {
   const after = (readings: readonly Value[]) => {
     const root = noVariables();
     let before = NOTHING;
@@ -30,7 +30,7 @@ test('the changes between readings lead to the last reading', () => {
     }
     return asValue(root);
   };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(value, { minLength: 2, maxLength: 4 }), (readings) => {
       expect(after(readings)).toEqual(after(readings.slice(-1)));
     }),
@@ -51,7 +51,7 @@ test('a malformed note of a node counts as none', () => {
   expect(notes.map(read)).toEqual(notes.map(() => undefined));
 });
 
-test('memory full of made-up types and pointers is read to an end', () => {
+test('memory full of made-up types and pointers is read to an end', async () => {
   const WORDS = 1_024;
   // Addresses inside the memory, kinds of types in their place, small numbers, and anything.
   const word = fc.oneof(
@@ -61,7 +61,7 @@ test('memory full of made-up types and pointers is read to an end', () => {
     fc.nat(2 ** 32 - 1),
   );
   let roots = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(word, { minLength: WORDS, maxLength: WORDS }), (list) => {
       const words = Uint32Array.from(list);
       // The table of roots is full, and its own type, at 2,048, puts the names of types at 0.

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { earnedShare, isDecided, type ScoringRule, VERDICTS } from '../../src/verdict/points.ts';
 import { checkProperty } from '../property.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { known } from '../../src/base/assert.ts';
 import { STEPS_END } from '../../src/testkit/lab-test/failure.ts';

@@ -7,10 +7,10 @@ import { searched } from './searched.ts';
 test.each<[string, Workload]>([
   ['a queue of distinct items', queue],
   ['a register without swaps', register],
-])('the direct test agrees with the search: %s', (name, workload) => {
+])('the direct test agrees with the search: %s', async (name, workload) => {
   const { model } = workload;
   const outcomes = { ok: 0, illegal: 0, unknown: 0 };
-  holds(name, seeds, 20_000, (seed) => {
+  await holds(name, seeds, 20_000, (seed) => {
     const operations = plantedHistory(workload, ['lost', 'doubled', 'stale', 'rolled back', 'early'], seed);
     // Without any step of the search, only the direct test can decide.
     const verdict = checkOperations(model, operations, { diagnose: false, maxSteps: 0 });
@@ -22,8 +22,8 @@ test.each<[string, Workload]>([
   expect(Math.min(outcomes.ok, outcomes.illegal)).toBeGreaterThan((outcomes.ok + outcomes.illegal) / 5);
 });
 
-test('a completed dequeue with an unknown output has taken effect', () => {
-  holds('unknown outputs', seeds, 1_000, (seed) => {
+test('a completed dequeue with an unknown output has taken effect', async () => {
+  await holds('unknown outputs', seeds, 1_000, (seed) => {
     const operations = plantedHistory(queue, ['unseen', 'doubled', 'rolled back'], seed);
     const [direct, bySearch] = [queueModel, searched(queueModel)].map(
       (model) => checkOperations(model, operations, { diagnose: false }).outcome,

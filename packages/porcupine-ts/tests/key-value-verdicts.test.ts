@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   checkOperations,
@@ -57,9 +57,9 @@ describe('key-value verdicts agree with trying every order', () => {
     ['puts only', ['1', '12', '2', ''], [4, 4, 0], small],
     ['everything at once', ['1.', '2.', '3.', '4.'], [4, 2, 4], dense],
     ['mostly puts of two values', ['1.', '2.'], [4, 4, 1], dense],
-  ] as const)('%s', (name, tokens, weights, shape) => {
+  ] as const)('%s', async (name, tokens, weights, shape) => {
     const outcomes = { legal: 0, illegal: 0 };
-    holds(name, kvHistories(tokens, weights, shape), 1_000, (operations) => {
+    await holds(name, kvHistories(tokens, weights, shape), 1_000, (operations) => {
       const isLegal = isLinearizableByTrial(kvModel, operations);
       outcomes[isLegal ? 'legal' : 'illegal']++;
       agree(operations, isLegal);
@@ -77,7 +77,7 @@ describe('the direct test and the search agree on longer histories', () => {
     ['repeated tokens', ['1.', '2.', '3.', '4.', '5.', '6.', '7.', '8.'], [4, 2, 4], long],
     ['prefixes', ['', 'x', 'xy', 'y', 'yx'], [4, 2, 3], long],
     ['high concurrency', Array.from({ length: 30 }, (_, i) => `${i}.`), [4, 2, 3], wide],
-  ] as const)('%s', (name, tokens, weights, shape) => {
-    holds(name, kvHistories(tokens, weights, shape), 350, (operations) => agree(operations));
+  ] as const)('%s', async (name, tokens, weights, shape) => {
+    await holds(name, kvHistories(tokens, weights, shape), 350, (operations) => agree(operations));
   });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   accept,
@@ -92,14 +92,14 @@ const plainRegister: Model<{ value: number }, RegisterInput<number>, number | un
   },
 };
 
-function agree<State, Input, Output>(
+async function agree<State, Input, Output>(
   name: string,
   model: Model<State, Input, Output>,
   inputs: fc.Arbitrary<Input>,
   answer: (state: State, input: Input) => Output,
-): void {
+): Promise<void> {
   const outcomes = { ok: 0, illegal: 0 };
-  holds(name, histories(model, inputs, answer, small), 1_500, (operations) => {
+  await holds(name, histories(model, inputs, answer, small), 1_500, (operations) => {
     const expected = isLinearizableByTrial(model, operations) ? 'ok' : 'illegal';
     outcomes[expected]++;
     const problems: string[] = [];
@@ -117,7 +117,7 @@ function agree<State, Input, Output>(
   });
   // A property that only ever saw one outcome would prove nothing.
   expect(Math.min(outcomes.ok, outcomes.illegal)).toBeGreaterThan(outcomes.ok / 30);
-  holds(`${name}, longer`, histories(model, inputs, answer, long), 100, (operations) => {
+  await holds(`${name}, longer`, histories(model, inputs, answer, long), 100, (operations) => {
     const verdict = checkOperations(model, operations, { diagnose: false, maxSteps: 300_000 });
     if (verdict.outcome !== 'unknown')
       expect(verdict.outcome).toBe(isLinearizableByTrial(model, operations) ? 'ok' : 'illegal');

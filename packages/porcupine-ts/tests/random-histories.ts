@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Model, Operation } from '../src/index.ts';
 
 /** One operation as drawn; what it returns comes from executing the history, unless it is tampered with. */

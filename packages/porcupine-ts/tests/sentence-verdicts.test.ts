@@ -10,22 +10,25 @@ test.each<[string, number, Workload, Claims]>([
   ['a store, by the search', 300, { ...store, model: searched(kvModel) }, searchClaims(kvModel)],
   ['a store with versions', 1_000, versionedStore, versionClaims],
   ['a queue', 1_000, queue, queueClaims],
-])('with lost, doubled and stale operations, the history proves the sentence: %s', (name, runs, workload, claims) => {
-  const { model } = workload;
-  const patterns = Object.entries(claims).map(([pattern, claim]) => ({ pattern: new RegExp(`^${pattern}$`), claim }));
-  const met = new Set<unknown>();
-  holds(name, seeds, runs, (seed) => {
-    const history = plantedHistory(workload, ['lost', 'doubled', 'stale', 'rolled back', 'early'], seed) as Op[];
-    history.sort((a, b) => a.callAt - b.callAt);
-    const { outcome, reason } = checkOperations(model, history);
-    if (outcome === 'ok') return;
-    const labels = history.map((operation) => labelOperation(model, operation));
-    const marked = labels.reduce((text, label, i) => text.replaceAll(label, `<${i}>`), reason!.sentence);
-    const named = [...marked.matchAll(/<(\d+)>/g)].map(([, i]) => history[Number(i)]!);
-    const known = patterns.find(({ pattern }) => pattern.test(marked.replace(/<\d+>/g, '@')));
-    met.add(known);
-    // A sentence without a claim fails, too.
-    expect(known?.claim(history, ...named), [reason!.sentence, ...labels].join('\n')).toBe(true);
-  });
-  expect(met.size).toBeGreaterThan(0.7 * patterns.length);
-});
+])(
+  'with lost, doubled and stale operations, the history proves the sentence: %s',
+  async (name, runs, workload, claims) => {
+    const { model } = workload;
+    const patterns = Object.entries(claims).map(([pattern, claim]) => ({ pattern: new RegExp(`^${pattern}$`), claim }));
+    const met = new Set<unknown>();
+    await holds(name, seeds, runs, (seed) => {
+      const history = plantedHistory(workload, ['lost', 'doubled', 'stale', 'rolled back', 'early'], seed) as Op[];
+      history.sort((a, b) => a.callAt - b.callAt);
+      const { outcome, reason } = checkOperations(model, history);
+      if (outcome === 'ok') return;
+      const labels = history.map((operation) => labelOperation(model, operation));
+      const marked = labels.reduce((text, label, i) => text.replaceAll(label, `<${i}>`), reason!.sentence);
+      const named = [...marked.matchAll(/<(\d+)>/g)].map(([, i]) => history[Number(i)]!);
+      const known = patterns.find(({ pattern }) => pattern.test(marked.replace(/<\d+>/g, '@')));
+      met.add(known);
+      // A sentence without a claim fails, too.
+      expect(known?.claim(history, ...named), [reason!.sentence, ...labels].join('\n')).toBe(true);
+    });
+    expect(met.size).toBeGreaterThan(0.7 * patterns.length);
+  },
+);

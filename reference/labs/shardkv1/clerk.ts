@@ -15,7 +15,7 @@ export function makeShardClerk(env: ShardCtrlerEnv): Clerk {
 
   /** The answer of the shard's group, and whether it is to the first request. */
   async function ask<R extends Reply>(method: string, args: { key: string }): Promise<{ reply: R; isRetry: boolean }> {
-    for (let requests = 0; ; ) {
+    for (let requests = 0; ;) {
       config ??= await controller.query();
       const group = groups.of(config.groups[config.shards[key2shard(args.key)]!]!);
       const before = group.requests;

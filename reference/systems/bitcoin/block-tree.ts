@@ -89,7 +89,7 @@ export function pathBetween<B extends AnyBlock>(from: Link<B>, to: Link<B>): Lin
 export function locatorOf(tip: Link<AnyBlock>): string[] {
   const hashes: string[] = [];
   let step = 1;
-  for (let link: Link<AnyBlock> | undefined = tip; link !== undefined; ) {
+  for (let link: Link<AnyBlock> | undefined = tip; link !== undefined;) {
     hashes.push(link.hash);
     if (hashes.length > 8) step *= 2;
     if (link.height === 0) break;

@@ -91,7 +91,7 @@ export class Blockchain implements Chain<Block, Transaction> {
   #follow(link: Link): void {
     if (link.work <= this.tip.work) return;
     const abandoned: Transaction[][] = [];
-    for (let best: Link = link; best !== this.tip; ) {
+    for (let best: Link = link; best !== this.tip;) {
       try {
         this.ledger.moveTo(best, (transactions) => abandoned.unshift(transactions.slice(1)));
       } catch (error) {

@@ -35,8 +35,7 @@ export function textOf(coin: Coin | undefined): string | null {
 }
 
 export type Draft =
-  | { readonly transaction: Transaction; readonly accesses: readonly DoneAccess[] }
-  | { readonly refusal: string };
+  { readonly transaction: Transaction; readonly accesses: readonly DoneAccess[] } | { readonly refusal: string };
 
 /** A request that a wallet understands. */
 export type PaymentRequest = Request<'read' | 'write' | 'add'>;

@@ -34,7 +34,7 @@ export class Hashing implements ProofOfWork {
     const content = challengeOf(challenge);
     const target = numberOfHash(challenge.target);
     // Miners begin at different nonces. Otherwise two miners of the same block would repeat each other's work.
-    for (let nonce = Math.floor(Math.random() * 2 ** 32); ; ) {
+    for (let nonce = Math.floor(Math.random() * 2 ** 32); ;) {
       await new Promise((resolve) => setTimeout(resolve, this.#batchMs));
       if (this.#current !== challenge) return undefined;
       for (let i = 0; i < this.#attemptsPerBatch; i++, nonce++) {

@@ -113,7 +113,7 @@ export class Commit {
    * cannot be reached is tried again until a new configuration interrupts the commit.
    */
   async #append(node: number, record: LogRecord): Promise<void> {
-    for (let isAppended = false; !isAppended; ) {
+    for (let isAppended = false; !isAppended;) {
       await this.#untilLeased();
       if (this.isInterrupted) throw new Stopped();
       try {

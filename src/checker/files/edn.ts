@@ -140,7 +140,7 @@ class EdnReader {
 
   #itemsUntil(end: string): unknown[] {
     const start = this.#items.length;
-    for (this.#at++; this.#peek() !== end; ) this.#items.push(this.#value());
+    for (this.#at++; this.#peek() !== end;) this.#items.push(this.#value());
     this.#at++;
     return this.#items.splice(start);
   }
@@ -148,7 +148,7 @@ class EdnReader {
   #map(namespace: string): Record<string, unknown> {
     if (this.#peek() !== '{') throw new SyntaxError('no map');
     const map: Record<string, unknown> = {};
-    for (this.#at++; this.#peek() !== '}'; ) {
+    for (this.#at++; this.#peek() !== '}';) {
       const key = nameOf(this.#value());
       const name = typeof key === 'string' ? namespace + key : canonicalText(key);
       map[name === '__proto__' ? `:${name}` : name] = this.#value();

@@ -108,7 +108,7 @@ export function components(graph: Graph, counts: KindFilter = () => true): Compo
     if (parent !== undefined) low[parent] = Math.min(low[parent]!, low[node]!);
     if (low[node] !== numberOf[node]) return;
     const component = sizeOf.push(0) - 1;
-    for (let member = -1; member !== node; ) {
+    for (let member = -1; member !== node;) {
       member = known(stack.pop(), 'node left on the stack');
       componentOf[member] = component;
       sizeOf[component]!++;

@@ -5,8 +5,7 @@ import type { DependencyGraph } from './dependency-graph.ts';
 import { ScheduleState } from './schedule-state.ts';
 
 export type Schedule =
-  | { readonly outcome: 'found'; readonly order: readonly number[] }
-  | { readonly outcome: 'impossible' | 'exhausted' };
+  { readonly outcome: 'found'; readonly order: readonly number[] } | { readonly outcome: 'impossible' | 'exhausted' };
 
 interface Choice {
   /** The number of nodes that were done before the choice. */

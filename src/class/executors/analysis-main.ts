@@ -98,7 +98,7 @@ function parentsMap(): StackMap {
 /** The question and its answer are each one line of JSON. */
 function askParent(stack: string): ReturnType<StackMap['mapStack']> {
   const question = Buffer.from(asJsonLine(stack));
-  for (let sent = 0; sent < question.length; ) sent += writeSync(QUESTIONS_FD, question, sent);
+  for (let sent = 0; sent < question.length;) sent += writeSync(QUESTIONS_FD, question, sent);
   const pieces: Buffer[] = [];
   while (pieces.at(-1)?.at(-1) !== NEWLINE) {
     const piece = Buffer.allocUnsafe(4_000);

@@ -197,7 +197,7 @@ function entriesOf(store: GitStore, hash: string | undefined): Map<string, { mod
   const entries = new Map<string, { mode: string; hash: string }>();
   if (hash === undefined) return entries;
   const tree = store.object(hash, 'tree');
-  for (let at = 0; at < tree.length; ) {
+  for (let at = 0; at < tree.length;) {
     const space = tree.indexOf(' ', at);
     const end = tree.indexOf(0, at);
     if (space < 0 || end < space) throw new Error('a tree is damaged');

@@ -1,6 +1,5 @@
 import { Worker } from 'node:worker_threads';
 import { known } from '../../base/assert.ts';
-import { optimiseRealms } from '../../base/engine-options.ts';
 import { EXIT, LabsError } from '../../base/errors.ts';
 import { packagePath } from '../../base/package-path.ts';
 import { shownPath } from '../../base/paths.ts';
@@ -53,7 +52,6 @@ export async function runOnSeeds(
   { submission, seeds = 1, patches = [], exitsOnLoop = false, progress }: ComparisonOptions,
 ): Promise<ComparedSystem> {
   const bundle = await bundleOf(system, submission, patches);
-  optimiseRealms();
   const runs: { seed: number; result: ComparedSystem }[] = [];
   for (let seed = plan.seed; seed < plan.seed + seeds; seed++) {
     const facts = [system.id, progress, seeds > 1 && `seed ${seed}`].filter(Boolean).join(', ');

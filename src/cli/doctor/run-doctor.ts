@@ -66,7 +66,7 @@ export async function runDoctor({ json, go }: DoctorOptions): Promise<number> {
 }
 
 function nodeVersion(): Check {
-  const detail = `${process.versions.node} (needed: 20.19 or newer)`;
+  const detail = `${process.versions.node} (needed: 26 or newer)`;
   const warning = oldNodeWarning(process.versions.node, new Date());
   // Tests work all the same, so a student has nothing to mend.
   return { name: 'node', state: 'good', detail: warning === undefined ? detail : `${detail}. ${warning}` };

@@ -43,8 +43,8 @@ import { describeMachine, type GradingSystem, likelyMachine } from './describe-m
 import { describeTimeout, limitWarnings, PLATFORMS, sizeWarnings, timeoutSOf } from './platform-limits.ts';
 import { withoutHiddenTests } from './without-hidden-tests.ts';
 
-/** The staff's own Node may no longer get security fixes. Ours is that of `tests/node-24`, and gives the same runs. */
-const MAINTAINED_NODE = '24.21.0';
+/** The staff's own Node may no longer get security fixes. This is the release with which `labs` is tested. */
+const MAINTAINED_NODE = '26.15.1';
 
 const ANOTHER_PLACE = 'name another place with --out';
 const MINUTES_MAX = 1_440;

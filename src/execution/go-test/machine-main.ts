@@ -3,7 +3,6 @@
  * each (`sandboxed-worker.ts`). The two take turns, with one line of JSON each.
  */
 import { readSync, writeSync } from 'node:fs';
-import { optimiseTestBinaries } from '../../base/engine-options.ts';
 import type { ToGoWorker } from './messages.ts';
 import { runBinary } from './run-binary.ts';
 
@@ -13,7 +12,7 @@ const chunk = Buffer.alloc(1 << 18);
 
 function ask<Answer>(question: object): Answer {
   const line = Buffer.from(`${JSON.stringify(question)}\n`);
-  for (let written = 0; written < line.length; ) written += writeSync(STDOUT, line, written);
+  for (let written = 0; written < line.length;) written += writeSync(STDOUT, line, written);
   const chunks: Buffer[] = [];
   while (chunks.at(-1)?.at(-1) !== NEWLINE) {
     const length = readSync(STDIN, chunk);
@@ -24,7 +23,7 @@ function ask<Answer>(question: object): Answer {
 }
 
 async function serve(): Promise<void> {
-  for (let next = ask<ToGoWorker>({ isReady: true }); next.type === 'run'; ) {
+  for (let next = ask<ToGoWorker>({ isReady: true }); next.type === 'run';) {
     await runBinary(next.run, {
       async tell(message) {
         next = ask(message);
@@ -42,5 +41,4 @@ async function serve(): Promise<void> {
   }
 }
 
-optimiseTestBinaries();
 void serve();

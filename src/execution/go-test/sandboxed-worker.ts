@@ -110,7 +110,7 @@ export class SandboxedWorker implements Worker {
     const program = message.type === 'run' ? message.run : message.program;
     if (program !== undefined && 'codePath' in program) this.#codePaths.add(program.codePath);
     this.#silence = undefined;
-    for (let next: unknown = message; ; ) {
+    for (let next: unknown = message; ;) {
       this.#child.stdin?.write(`${JSON.stringify(next)}\n`);
       const outcome = await this.#nextLine();
       if ('death' in outcome || 'prints' in outcome.message) return outcome as Exchange<Answer>;

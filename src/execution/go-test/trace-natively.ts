@@ -1,6 +1,5 @@
 /** Records the statements and variables of a native run with a traced build. */
 
-import { optimiseEarly } from '../../base/engine-options.ts';
 import type { Originals } from '../../submission/go/go-test/originals.ts';
 import { wrongResultIn } from '../../testkit/key-value/wrong-result.ts';
 import { endOfHangWindow } from '../../testkit/lab-test/hang-window.ts';
@@ -44,7 +43,6 @@ export async function traceNatively(
 ): Promise<OriginalRun | undefined> {
   // A build with added prints is traced itself. Whoever has added them compares the digests.
   const isSame = (run: OriginalRun, { digest }: KnownRun) => usual === traced || run.digest === digest;
-  optimiseEarly();
   if (mayEndEarly && known.events > LONG_RUN_EVENTS) {
     const survey = await runOnce(traced, { records: 'calls' });
     if (!isSame(survey, known)) return undefined;

@@ -47,7 +47,7 @@ export function applyChange(root: Variable, [path, value, site]: Change, event: 
   const [parts, segment = ''] = [parent?.parts, path.at(-1)];
   if (value !== null) parts?.set(segment, variableOf(value, writer));
   else if (parent?.text !== 'list') parts?.delete(segment);
-  else for (let index = Number(segment.slice(1, -1)); parts?.delete(`[${index}]`); ) index++;
+  else for (let index = Number(segment.slice(1, -1)); parts?.delete(`[${index}]`);) index++;
 }
 
 function variableOf(value: Value, writer: Writer): Variable {

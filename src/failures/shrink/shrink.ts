@@ -100,7 +100,7 @@ class Search {
     await this.#takeFewer('servers', SERVERS_TRIED, this.best.run.peers);
     await this.#takeFewer('clients', CLIENTS_TRIED, Number.POSITIVE_INFINITY);
     await this.#lightenWorkload();
-    for (let before = -1; before !== this.#size(); ) {
+    for (let before = -1; before !== this.#size();) {
       before = this.#size();
       await this.#omitFaults();
       await this.#omitLosses();

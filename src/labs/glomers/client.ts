@@ -156,7 +156,7 @@ export class Client {
       });
     });
     world.scheduler.scheduleTask(router.pipeMs(), async () => {
-      // A spread with an added field was prominent in profiles on Node 20.
+      // A spread with an added field was prominent in profiles.
       const body = Object.assign({}, request, { msg_id: id });
       await router.deliver(node, { src: client, dest: node.spec.name, body });
       exchange.takenIn = world.event;

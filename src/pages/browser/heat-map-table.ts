@@ -52,7 +52,7 @@ export function drawHeatMap(place: HTMLElement, data: HeatMapData): void {
   const corner = sortHead('Submission');
   const scoreHead = sortHead('Score');
   const body = element('tbody', {});
-  const hasBonus = data.rows.some(({ scoreText }) => scoreText !== undefined);
+  const hasBonus = data.submissions.some(({ scoreText }) => scoreText !== undefined);
   const widths = [
     element('col', { class: 'submission' }),
     element('col', { class: hasBonus ? 'score with-bonus' : 'score' }),

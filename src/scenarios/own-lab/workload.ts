@@ -118,7 +118,7 @@ export class Workload {
   /** A sequence always runs to its end, so that no clerk keeps a lock. */
   async #follow(clerk: SimNode, next: Sequence): Promise<void> {
     const { cluster } = this;
-    for (let step = next(); step !== undefined; ) {
+    for (let step = next(); step !== undefined;) {
       if (typeof step === 'number') {
         this.#pausing++;
         await cluster.sleep(step);

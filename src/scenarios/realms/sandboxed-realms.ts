@@ -49,7 +49,7 @@ function openIn(pool: ChildPool, code: string, owner: RealmOwner): Realm {
 
   function exchange(kind: number, text: string): string | undefined {
     try {
-      for (let next = { kind, text }; isOpen; ) {
+      for (let next = { kind, text }; isOpen;) {
         child.request.uint32(next.kind).text(next.text);
         const { effects: said, notes: turn } = child.exchange();
         if (turn.endsWith('queued')) {

@@ -16,14 +16,7 @@ export interface Application {
 }
 
 export type ApplicationName =
-  | 'wc'
-  | 'indexer'
-  | 'mtiming'
-  | 'rtiming'
-  | 'jobcount'
-  | 'early_exit'
-  | 'crash'
-  | 'nocrash';
+  'wc' | 'indexer' | 'mtiming' | 'rtiming' | 'jobcount' | 'early_exit' | 'crash' | 'nocrash';
 
 /** Every application, under its name in the Go lab. */
 export const APPLICATIONS: Readonly<Record<ApplicationName, Application>> = {

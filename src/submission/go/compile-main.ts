@@ -1,11 +1,9 @@
 /** The program that compiles one lab's program of a submission in Go in a sandbox. */
-import { optimiseLate } from '../../base/engine-options.ts';
 import { answerRequest } from '../../sandbox/sandboxed-script.ts';
 import { requireOrdinaryFiles } from '../ordinary-files.ts';
 import { compileGo } from './compile.ts';
 import type { CompileRequest } from './compile-request.ts';
 
-optimiseLate();
 void answerRequest(async (request: CompileRequest) => {
   const { root, localModules = {} } = request.target;
   for (const folder of [root, ...Object.values(localModules)]) requireOrdinaryFiles(folder);

@@ -3,10 +3,10 @@
  * only the staff's computer runs npm, and only for the staff's own list.
  */
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { create, extract } from 'tar';
+import { createSync, extractSync } from 'tar';
 import { LabsError } from '../../base/errors.ts';
 import { filesBelow } from '../../base/files-below.ts';
 import { realPath, shownPath } from '../../base/paths.ts';
@@ -48,9 +48,7 @@ export function packCoursePackages(place: string): Buffer {
 
 /** An archive of some paths in a folder. The same files give the same bytes. */
 export function packPackages(folder: string, paths: string[] = ['node_modules']): Buffer {
-  const file = join(temporaryFolder('labs-packages-'), PACKAGES_ARCHIVE);
-  create({ file, cwd: folder, sync: true, gzip: true, portable: true, noMtime: true }, paths);
-  return readFileSync(file);
+  return Buffer.concat([...createSync({ cwd: folder, gzip: true, portable: true, noMtime: true }, paths)]);
 }
 
 /**
@@ -61,9 +59,7 @@ export function packPackages(folder: string, paths: string[] = ['node_modules'])
 export function unpackPackages(archive: Buffer, folder: string = temporaryFolder('labs-packages-')): string {
   const draft = mkdtempSync(join(folder, 'packages.tmp-'));
   try {
-    const file = join(draft, PACKAGES_ARCHIVE);
-    writeFileSync(file, archive);
-    extract({ file, cwd: draft, sync: true, strict: true, preserveOwner: false });
+    extractSync({ input: archive, cwd: draft, strict: true, preserveOwner: false });
     rmSync(join(folder, 'node_modules'), { recursive: true, force: true });
     renameSync(join(draft, 'node_modules'), join(folder, 'node_modules'));
     return realPath(folder);

@@ -330,12 +330,12 @@ describe('labs export', () => {
     expect(readFileSync(join(cwd, 'out', 'labs.env'), 'utf8')).toContain('TIMEOUT_S=1680');
   });
 
-  it('names the maintained Node with which the digests are tested, whichever Node exports', async () => {
+  it('pins a release of the Node that labs requires', async () => {
     const cwd = folderWith({});
     await labs(['export', 'classroom50', '2A', '--out', 'out'], { cwd });
-    const { packages } = JSON.parse(readFileSync(packagePath('tests', 'node-24', 'package-lock.json'), 'utf8'));
-    const { version } = packages['node_modules/node'];
-    expect(readFileSync(join(cwd, 'out', 'labs.env'), 'utf8')).toContain(`\nNODE_VERSION=${version}\n`);
+    const { engines } = JSON.parse(readFileSync(packagePath('package.json'), 'utf8'));
+    const [, major] = /^NODE_VERSION=(\d+)\.\d+\.\d+$/m.exec(readFileSync(join(cwd, 'out', 'labs.env'), 'utf8'));
+    expect(engines.node).toBe(`>=${major}`);
   });
 
   it('refuses unknown parts, a folder that is not empty, and grades that are none', async () => {

@@ -2,7 +2,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildSync } from 'esbuild';
-import { extract } from 'tar';
+import { extractSync } from 'tar';
 import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { filesBelow } from '../../../src/base/files-below.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
@@ -107,7 +107,7 @@ describe('the archive for graded courses', () => {
     const file = execFileSync(process.execPath, [packagePath('scripts', 'pack-graded.mjs'), home], {
       encoding: 'utf8',
     }).trim();
-    extract({ file, cwd: home, sync: true });
+    extractSync({ file, cwd: home });
     symlinkSync(packagePath('node_modules'), join(home, 'node_modules'));
   });
 
@@ -116,7 +116,7 @@ describe('the archive for graded courses', () => {
     expect(labModulesIn(join(home, 'package')).filter((path) => !path.startsWith('templates/workspace/'))).toEqual([]);
     expect(labs('init mine').status).toBe(0);
     const inner = folderWith({});
-    extract({ file: join(home, 'mine', '.labs', 'labs.tgz'), cwd: inner, sync: true });
+    extractSync({ file: join(home, 'mine', '.labs', 'labs.tgz'), cwd: inner });
     expect(filesBelow(join(inner, 'package'))).toEqual(filesBelow(join(home, 'package')));
     expect(labs('ci raft/election --seeds 1', join(home, 'mine')).stdout).toContain(' 0 of 13 points');
   });

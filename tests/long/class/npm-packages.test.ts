@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { create } from 'tar';
+import { createSync } from 'tar';
 import { expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { labs } from '../../cli/in-process.ts';
@@ -31,7 +31,7 @@ function offer(cwd, alias, major) {
     'package/package.json': JSON.stringify(manifest),
     'package/index.js': `module.exports = ${major};`,
   });
-  create({ file: join(cwd, 'packages', `${alias}.tgz`), cwd: source, gzip: true, sync: true }, ['package']);
+  createSync({ file: join(cwd, 'packages', `${alias}.tgz`), cwd: source, gzip: true }, ['package']);
   execFileSync('npm', ['install', '--package-lock-only', '--offline', '--silent', `${alias}@file:${alias}.tgz`], {
     cwd: join(cwd, 'packages'),
   });

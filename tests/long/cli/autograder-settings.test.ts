@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { cases, expectAgreement } from '../../autograder-agreement.ts';

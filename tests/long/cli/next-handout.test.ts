@@ -72,7 +72,7 @@ describe.skipIf(!hasGo())('a handout with a renamed method, a new test and a new
     const tester = new Tester(openProject(['3A', '6A'], { cwd, suite: 'course', editor: 'zed' }));
     onTestFinished(() => tester.close());
     const isDone = ({ building, done, total }) => building === undefined && done === total;
-    for (tester.update(); !isDone(studentState(tester, []).status); ) await once(tester, 'change');
+    for (tester.update(); !isDone(studentState(tester, []).status);) await once(tester, 'change');
     const page = studentState(tester, []);
     const rows = page.parts.flatMap(({ isWatched, tests }) => (isWatched ? tests.map((id) => page[`test ${id}`]) : []));
     expect(Object.fromEntries(rows.map(({ goName, state }) => [goName, state]))).toEqual(VERDICTS);

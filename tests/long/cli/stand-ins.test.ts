@@ -36,7 +36,7 @@ describe.skipIf(!hasGo() || !MACHINES.includes('native'))('if our tests of Lab 1
     onTestFinished(() => tester.close());
     const isDone = ({ building, done, total }) => building === undefined && done === total;
     const finalPage = async () => {
-      for (tester.update(); !isDone(studentState(tester, []).status); ) await once(tester, 'change');
+      for (tester.update(); !isDone(studentState(tester, []).status);) await once(tester, 'change');
       return studentState(tester, []);
     };
     expect(await finalPage()).toMatchObject({ [`test ${STAND_IN}`]: { state: 'passed' }, status: { problems: [] } });

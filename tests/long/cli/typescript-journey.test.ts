@@ -56,7 +56,7 @@ test.skipIf(!HAS_SANDBOX || !hasRedis())(
     );
     succeed('npm run typecheck && npx vitest run own.test.ts', ann);
 
-    for (let left = MISTAKES; left.length > 0; ) {
+    for (let left = MISTAKES; left.length > 0;) {
       const screen = type('labs test 2A', ann);
       const shown = left.find(([sign]) => sign.test(screen));
       expect(shown, screen).toBeDefined();

@@ -1,12 +1,10 @@
 import { spawn } from 'node:child_process';
-import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { installation } from '../../installation.ts';
-
-const NODE_24 = packagePath('tests', 'node-24', 'node_modules', 'node', 'bin', 'node');
 
 const SCENARIO = `import assert from 'node:assert/strict';
 import { scenario } from 'labs/scenario';
@@ -25,10 +23,10 @@ beforeAll(() => {
 });
 
 describe.for([
-  { major: 4, node: process.execPath, added: '' },
-  { major: 5, node: NODE_24, added: '--save-dev vitest@5' },
-])('Vitest $major in a new workspace', ({ major, node, added }) => {
-  if (!existsSync(node)) return it.skip('needs Node 24');
+  { major: 4, added: '--save-dev vitest@4' },
+  { major: 5, added: '' },
+])('Vitest $major in a new workspace', ({ major, added }) => {
+  const node = process.execPath;
   const workspace = join(home, `with-${major}`);
   const PATH = `${dirname(node)}:${env.PATH}`;
   const inWorkspace = (line: string) => type(line, workspace, PATH);
@@ -66,9 +64,7 @@ describe.for([
   beforeAll(() => {
     succeed(`labs init ${workspace}`, home, PATH);
     succeed(`npm install ${added}`, workspace, PATH);
-    expect(inWorkspace('npx vitest --version')).toMatch(
-      new RegExp(`vitest/${major}\\..* node-v${major === 5 ? 24 : ''}`),
-    );
+    expect(inWorkspace('npx vitest --version')).toContain(`vitest/${major}.`);
   });
 
   it('lists the parts as suites, with their tests and the scenarios', () => {

@@ -54,7 +54,7 @@ describe('labs init', () => {
       typescript: expect.any(String),
       vitest: expect.any(String),
     });
-    execFileSync(process.execPath, [packagePath('node_modules', 'typescript-7', 'bin', 'tsc'), '-p', workspace]);
+    execFileSync(process.execPath, [packagePath('node_modules', 'typescript', 'bin', 'tsc'), '-p', workspace]);
 
     const { exitCode, stdout } = await labs(['test', '2A', '--test', 'initial'], { cwd: workspace });
     expect(exitCode).toBe(1);
@@ -96,7 +96,7 @@ describe('labs init', () => {
       'rsm.ts',
       'shardkv1.ts',
     ]);
-    execFileSync(process.execPath, [packagePath('node_modules', 'typescript-7', 'bin', 'tsc'), '-p', workspace]);
+    execFileSync(process.execPath, [packagePath('node_modules', 'typescript', 'bin', 'tsc'), '-p', workspace]);
     const { exitCode, stdout: report } = await labs(['test', '2', '--test', 'reliable-put', '--seeds', '1'], {
       cwd: workspace,
     });

@@ -13,7 +13,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { processesWith, processTree } from '../../../bench/process-tree.mjs';
 import { packagePath } from '../../../src/base/package-path.ts';
@@ -151,8 +151,8 @@ describe.runIf(process.platform === 'linux')('labs test', () => {
         const student = machine(files);
         const all = STEPS_IN[language];
         const round = fc.shuffledSubarray(all, { minLength: all.length });
-        const [steps] = fc.sample(round, { seed: SEED, numRuns: 1 });
-        const numbers = fc.sample(fc.nat(11), { seed: SEED, numRuns: steps.length });
+        const [steps] = await fc.sample(round, { seed: SEED, numRuns: 1 });
+        const numbers = await fc.sample(fc.nat(11), { seed: SEED, numRuns: steps.length });
         const plain = new Map();
         const exitCodes = new Set([(await student.report()).said.exitCode]);
         for (const [at, step] of steps.entries()) {

@@ -1,6 +1,6 @@
 // What one screen prints, the next command accepts.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, vi } from 'vitest';
 import { remembered } from '../../../src/base/remembered.ts';
 import { labs } from '../../cli/in-process.ts';
@@ -64,7 +64,7 @@ function checkBugs(title: string, bugs: [string, BuggySolution][], test: RegExp,
   const names = fc.noShrink(fc.noBias(fc.constantFrom(...byName.keys())));
   checkProperty(
     title,
-    fc.asyncProperty(names, (name) => giveRowsBack(byName.get(name)!)),
+    fc.property(names, (name) => giveRowsBack(byName.get(name)!)),
     count,
   );
 }

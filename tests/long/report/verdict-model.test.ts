@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { known } from '../../../src/base/assert.ts';
 import { LabsError } from '../../../src/base/errors.ts';

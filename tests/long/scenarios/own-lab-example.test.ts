@@ -9,7 +9,7 @@ import { installation } from '../../installation.ts';
 const home = folderWith({});
 const course = join(home, 'course');
 const { install, succeed, type } = installation(home);
-const TSC = `node ${packagePath('node_modules', 'typescript-7', 'bin', 'tsc')}`;
+const TSC = `node ${packagePath('node_modules', 'typescript', 'bin', 'tsc')}`;
 
 beforeAll(() => {
   install();

@@ -40,7 +40,7 @@ test('a student runs the example, writes a scenario, and edits its import', asyn
 
   cpSync(FIXTURES, join(cwd, 'typed'), { recursive: true });
   writeFiles(cwd, { 'typed/wrong.ts': scenarioFile('raft/log/wrong', 'cluster.clerk();') });
-  const { stdout } = spawnSync(process.execPath, [packagePath('node_modules/typescript-7/bin/tsc')], {
+  const { stdout } = spawnSync(process.execPath, [packagePath('node_modules/typescript/bin/tsc')], {
     cwd,
     encoding: 'utf8',
   });

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { changeFiles } from '../../../bench/change-files.mjs';
 import { packagePath } from '../../../src/base/package-path.ts';
@@ -119,7 +119,9 @@ for (const [name, language] of Object.entries(LANGUAGES)) {
       const damage = fc.option(fc.constantFrom(...Object.keys(DAMAGES)), { freq: 2 });
       const drawn = fc.tuple(fc.nat(language.edits.length - 1), fc.array(damage, { minLength: 40, maxLength: 40 }));
       const earliest = new Map<string, Buffer>();
-      for (const [at, [number, damages]] of fc.sample(drawn, { seed: SEED, numRuns: language.steps }).entries()) {
+      for (const [at, [number, damages]] of (
+        await fc.sample(drawn, { seed: SEED, numRuns: language.steps })
+      ).entries()) {
         const paths = filesIn(home);
         const contents = paths.map((path) => readFileSync(path));
         for (const [i, path] of paths.entries()) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { inAscii } from '../../../src/base/in-ascii.ts';
 import { checkProperty } from '../../property.ts';

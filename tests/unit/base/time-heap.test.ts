@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { TimeHeap } from '../../../src/base/time-heap.ts';
 import { checkProperty } from '../../property.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, expect, it } from 'vitest';
 import { LabsError } from '../../../src/base/errors.ts';
 import { configJsonSchema } from '../../../src/config/schema.ts';
@@ -53,12 +53,13 @@ function valuesOf(schema: Schema, name: string): fc.Arbitrary<unknown> {
 }
 
 const { properties = {} } = configJsonSchema() as Schema;
-const single = Object.entries(properties).flatMap(([key, schema]) =>
-  fc.sample(valuesOf(schema, key), { seed: SEED, numRuns: DRAWS_PER_KEY }).map((value) => ({ [key]: value })),
-);
-const combined = fc
-  .sample(fc.subarray(single, { minLength: 3, maxLength: 5 }), { seed: SEED, numRuns: 8 })
-  .map((changes) => Object.assign({}, ...changes));
+const single = [];
+for (const [key, schema] of Object.entries(properties)) {
+  const values = await fc.sample(valuesOf(schema, key), { seed: SEED, numRuns: DRAWS_PER_KEY });
+  single.push(...values.map((value) => ({ [key]: value })));
+}
+const groups = await fc.sample(fc.subarray(single, { minLength: 3, maxLength: 5 }), { seed: SEED, numRuns: 8 });
+const combined = groups.map((changes) => Object.assign({}, ...changes));
 const drawn = [...new Set([...single, ...combined].map((change) => JSON.stringify(change)))];
 
 /** The base requires a whole part, since a test that is named counts whatever the other keys say. */

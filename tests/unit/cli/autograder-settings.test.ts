@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { autograderSettings } from '../../../src/cli/export/autograder-settings.ts';
 import { cases, expectAgreement, saved } from '../../autograder-agreement.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { HeardNotes } from '../../../src/execution/go-test/native/heard-notes.ts';
 import { KIND } from '../../../src/harness/nodes/go/variables/go-types.ts';
@@ -42,7 +42,7 @@ test.each([
   expect(outputAfter([bytes])).toBe('still running');
 });
 
-test('values that do not fit their types or their notes are no error of ours', () => {
+test('values that do not fit their types or their notes are no error of ours', async () => {
   const values = (depth: number) =>
     fc
       .tuple(
@@ -56,5 +56,5 @@ test('values that do not fit their types or their notes are no error of ours', (
     ...'make return call handle offer sent connect outline watched reading gone'.split(' '),
   );
   const notes = fc.tuple(kinds, fc.array(values(3), { maxLength: 5 })).map(([kind, all]) => note(kind, all.flat()));
-  fc.assert(fc.property(fc.array(notes), (all) => outputAfter(all) === 'still running'));
+  await fc.assert(fc.property(fc.array(notes), (all) => outputAfter(all) === 'still running'));
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { RunHistory } from '../../../src/execution/run-history.ts';
 import { isSearch } from '../../../src/testkit/lab-test/lab-test.ts';
@@ -22,7 +22,7 @@ test.each([1_000, 15_000, 1e8])(
 checkProperty(
   'the runs within the budget do not depend on the order in which runs end',
   fc.property(
-    fc.infiniteStream(fc.nat()),
+    fc.iterator(fc.nat(), { minLength: Number.POSITIVE_INFINITY }),
     fc.array(fc.nat(200_000), { minLength: 3, maxLength: 3 }),
     (picks, works) => {
       const handout = originals();

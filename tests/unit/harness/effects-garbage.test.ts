@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { LIMIT } from '../../../src/harness/nodes/effects/format.ts';
 import { readEffects } from '../../../src/harness/nodes/effects/read-effects.ts';

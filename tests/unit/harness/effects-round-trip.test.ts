@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { EFFECT, NOTE } from '../../../src/harness/nodes/effects/format.ts';
 import { Outbox } from '../../../src/harness/nodes/effects/outbox.ts';

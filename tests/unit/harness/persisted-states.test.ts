@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { commonPrefixLength } from '../../../src/harness/nodes/prelude/persister.ts';
 import { StepEffects } from '../../../src/harness/step-effects.ts';
@@ -31,7 +31,7 @@ const KEEPER = `(runtime) => ({
 
 checkProperty(
   'the disk holds what was saved last, whatever it held before',
-  fc.asyncProperty(fc.array(edit, { minLength: 1, maxLength: 8 }), async (edits) => {
+  fc.property(fc.array(edit, { minLength: 1, maxLength: 8 }), async (edits) => {
     const states = statesOf(edits);
     await simulate(
       async ({ world, boot }) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { FLAGS, Shadow, WRITES } from '../../../src/harness/nodes/go/races/shadow.ts';
 import { checkProperty } from '../../property.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SavedTexts, sizeOf } from '../../../src/testkit/lab-test/observed-run/saved-text.ts';
 import { TextTable } from '../../../src/testkit/lab-test/observed-run/text-table.ts';
@@ -22,7 +22,7 @@ test('a growing log takes little more room than its new entries', () => {
   expect(stored).toBeLessThan(states.join('').length / 100);
 });
 
-test(`every saved state is read back, in any order (seed ${SEED})`, () => {
+test(`every saved state is read back, in any order (seed ${SEED})`, async () => {
   const state = fc.oneof(
     fc.tuple(fc.nat(2), fc.nat(90)).map(([from, length]) => stateOf(from, from + length)),
     fc.nat(400).map((length) => `${length}${'ab'.repeat(length)}`),
@@ -36,7 +36,7 @@ test(`every saved state is read back, in any order (seed ${SEED})`, () => {
     expect(order.map((place) => texts.after(place + 1))).toEqual(order.map((place) => states[place]));
     expect(texts.saves.map(sizeOf)).toEqual(states.map(({ length }) => length));
   });
-  fc.assert(property, { seed: SEED, numRuns: 30 });
+  await fc.assert(property, { seed: SEED, numRuns: 30 });
 });
 
 test('a state that is too long is marked as cut, and does not damage the next one', () => {

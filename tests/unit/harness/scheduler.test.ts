@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { EVENT } from '../../../src/harness/nodes/protocol.ts';
 import { SimNode } from '../../../src/harness/nodes/sim-node.ts';

@@ -54,9 +54,9 @@ function claimsAbout(history, get, named) {
   };
 }
 
-test('with lost, doubled and stale operations, the history proves the heading', () => {
+test('with lost, doubled and stale operations, the history proves the heading', async () => {
   const met = new Set();
-  holds('headings', seeds, 2_000, (seed) => {
+  await holds('headings', seeds, 2_000, (seed) => {
     const history = plantedHistory(store, ['lost', 'doubled', 'stale', 'rolled back', 'early'], seed);
     history.sort((a, b) => a.callAt - b.callAt);
     const found = verdict(() => expectLinearizable(history));

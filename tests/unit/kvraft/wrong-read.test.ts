@@ -21,9 +21,9 @@ function anyHistory(seed: number) {
   });
 }
 
-test('with recurring and empty texts, a read is called wrong only if no order of the writes explains it', () => {
+test('with recurring and empty texts, a read is called wrong only if no order of the writes explains it', async () => {
   const met = new Set();
-  holds('wrong reads', seeds, 5_000, (seed) => {
+  await holds('wrong reads', seeds, 5_000, (seed) => {
     const history = anyHistory(seed);
     const writes = history.filter(({ input }) => input.op !== 'get');
     for (const get of history.filter((each) => !writes.includes(each))) {

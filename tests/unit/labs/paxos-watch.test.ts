@@ -24,9 +24,9 @@ test.each([
   ['a promise alone', false, [prepare, prepare], 'server'],
   ['heartbeats alone', false, [decided, decided], 'server'],
   ['a clerk', false, [prepare, decided], 'clerk'],
-])('the messages of %s count as Paxos: %s', (_, isPaxos, exchanges, program) => {
+])('the messages of %s count as Paxos: %s', (_, isPaxos, exchanges, kind) => {
   const watch = new PaxosWatch();
-  const ends = { from: { spec: { program } }, to: { spec: { program: 'server' } } };
+  const ends = { from: { kind }, to: { kind: 'server' } };
   for (const [args, reply] of exchanges) watch.onReply({ ...ends, args }, reply);
   expect(watch.hasSeenPaxos).toBe(isPaxos);
 });

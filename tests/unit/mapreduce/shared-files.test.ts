@@ -170,7 +170,7 @@ test('a full disk has room again when files are removed or replaced', async () =
     world.answer = (_node, _id, answer) => void answers.push(answer);
     const perform = async (operation: string, ...args: string[]) => {
       files.onRequest(a, 1, operation, JSON.stringify(args));
-      for (const before = answers.length; operation === 'write' && answers.length === before; ) await world.sleep(100);
+      for (const before = answers.length; operation === 'write' && answers.length === before;) await world.sleep(100);
     };
     for (const name of 'abcdefgh') await perform('write', name, text);
     files.onRequest(a, 1, 'write', JSON.stringify(['i', text]));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { shownText } from '../../../src/base/shown-text.ts';
 import { heatMap } from '../../../src/class/pages/class-page.ts';

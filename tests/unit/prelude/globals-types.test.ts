@@ -1,32 +1,22 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import vm from 'node:vm';
-import ts from 'typescript';
 import { expect, test } from 'vitest';
 import { NODE_MODULES } from '../../../src/harness/nodes/node-modules.ts';
+import { folderWith } from '../../cli/labs.ts';
+import { tsc } from '../../tsc.ts';
 import { bootNode } from './node-realm.ts';
 
 const GLOBALS = fileURLToPath(new URL('../../../src/sdk/globals.d.ts', import.meta.url));
 
 /** The errors that a strict compiler without the DOM's or Node's types reports for a program. */
 function errorsIn(program: string): string[] {
-  const options: ts.CompilerOptions = {
-    lib: ['lib.es2023.d.ts'],
-    target: ts.ScriptTarget.ES2023,
-    module: ts.ModuleKind.ESNext,
-    moduleResolution: ts.ModuleResolutionKind.Bundler,
-    strict: true,
-    exactOptionalPropertyTypes: true,
-    noEmit: true,
-    types: [],
-  };
-  const host = ts.createCompilerHost(options);
-  const { readFile, fileExists } = host;
-  host.readFile = (name) => (name === 'program.ts' ? program : readFile(name));
-  host.fileExists = (name) => name === 'program.ts' || fileExists(name);
-  host.getSourceFile = (name, languageVersion) => ts.createSourceFile(name, host.readFile(name) ?? '', languageVersion);
-  const diagnostics = ts.getPreEmitDiagnostics(ts.createProgram([GLOBALS, 'program.ts'], options, host));
-  return diagnostics.map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, '\n'));
+  const options = '--lib es2023 --target es2023 --module esnext --strict --exactOptionalPropertyTypes --noEmit';
+  const output = tsc([...options.split(' '), GLOBALS, 'program.ts'], folderWith({ 'program.ts': program }));
+  return output
+    .split('\n')
+    .filter(Boolean)
+    .map((line) => line.replace(/^.*error TS\d+: /, ''));
 }
 
 test('a program that uses every global type-checks without the types of Node or the DOM', () => {
@@ -107,16 +97,10 @@ test('everyday Node type-checks, and so do timers as numbers', () => {
 
 test('exactly the globals of a node are declared', () => {
   const text = [GLOBALS, GLOBALS.replace(/globals(?=\.d)/, 'node')].map((path) => readFileSync(path, 'utf8')).join('');
-  const source = ts.createSourceFile(GLOBALS, text, ts.ScriptTarget.ES2023);
-  const declared = source.statements.flatMap((statement) => {
-    if (ts.isFunctionDeclaration(statement)) return [statement.name?.text];
-    return ts.isVariableStatement(statement)
-      ? statement.declarationList.declarations.map(({ name }) => name.getText(source))
-      : [];
-  });
+  const declared = text.match(/(?<=^declare (function|var|const|let) )\w+/gm);
   // The language's own library declares the globals of every context. `console` is V8's there, and ours here.
   const plain = vm.runInContext('Object.getOwnPropertyNames(globalThis)', vm.createContext()) as string[];
-  const language = new Set([...plain, 'Iterator', 'Float16Array'].filter((name) => name !== 'console'));
+  const language = new Set(plain.filter((name) => name !== 'console'));
   const names = bootNode().evaluate('Object.getOwnPropertyNames(globalThis)') as string[];
   expect([...new Set(declared)].sort()).toEqual([...names].filter((name) => !language.has(name)).sort());
 });

@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { bootNode, inBoth } from './node-realm.ts';
 
 const SEED = 6824;
-function check<Args>(title: string, property: fc.IProperty<Args>): void {
-  test(`${title} (seed ${SEED})`, () => {
-    fc.assert(property, { seed: SEED, numRuns: 200 });
+function check<Args>(title: string, property: fc.Property<Args>): void {
+  test(`${title} (seed ${SEED})`, async () => {
+    await fc.assert(property, { seed: SEED, numRuns: 200 });
   });
 }
 
@@ -33,12 +33,16 @@ check(
   ) as never,
 );
 
+// Node 26 loses a U+FEFF behind a character that was split between two chunks, so it decodes the bytes at once.
 check(
-  'a stream of bytes is decoded as in Node',
+  'a stream of bytes is decoded as Node decodes the whole',
   fc.property(fc.string({ unit: fc.constantFrom('a', '\n', 'é', '€', '😀', '\uFEFF') }), fc.nat(9), (text, at) => {
     const data = [...Buffer.from(text)];
     const [first, rest] = [data.slice(0, at), data.slice(at)].map((part) => `new Uint8Array(${literal(part)})`);
-    agrees(`((decoder) => decoder.decode(${first}, { stream: true }) + decoder.decode(${rest}))(new TextDecoder())`);
+    const { simulated } = inBoth(
+      `((decoder) => decoder.decode(${first}, { stream: true }) + decoder.decode(${rest}))(new TextDecoder())`,
+    );
+    expect(simulated).toBe(inBoth(`new TextDecoder().decode(new Uint8Array(${literal(data)}))`).node);
   }),
 );
 

@@ -12,12 +12,12 @@ test.each(ABSENT)('a node has no %s', (name) => {
   expect(evaluate(`typeof ${name} + ('${name}' in globalThis)`)).toBe('undefinedfalse');
 });
 
-test.each(['Buffer', 'Float16Array', 'Iterator', 'process'])('%s loads on its first use', (name) => {
+test.each(['Buffer', 'process'])('%s loads on its first use', (name) => {
   expect(bootNode().evaluate(`typeof Object.getOwnPropertyDescriptor(globalThis, '${name}').get`)).toBe('function');
 });
 
 test('loading the libraries draws no random number', () => {
-  const loading = `Iterator; ${JSON.stringify(Object.keys(NODE_MODULES))}.map(nodeModule);`;
+  const loading = `${JSON.stringify(Object.keys(NODE_MODULES))}.map(nodeModule);`;
   const draw = 'Math.random() + crypto.randomUUID()';
   expect(bootNode().evaluate(loading + draw)).toBe(bootNode().evaluate(draw));
 });
@@ -25,7 +25,7 @@ test('loading the libraries draws no random number', () => {
 test('a node has these globals and no others', () => {
   const names = bootNode().evaluate('Object.getOwnPropertyNames(globalThis).sort().join(" ")');
   expect(names).toMatchInlineSnapshot(
-    `"AbortController AbortSignal AggregateError Array ArrayBuffer BigInt BigInt64Array BigUint64Array Boolean Buffer CustomEvent DOMException DataView Date Error EvalError Event EventTarget Float16Array Float32Array Float64Array Function Infinity Int16Array Int32Array Int8Array Iterator JSON Map Math NaN Number Object Promise Proxy RangeError ReferenceError Reflect RegExp Set String Symbol SyntaxError TextDecoder TextEncoder TypeError URIError URL URLSearchParams Uint16Array Uint32Array Uint8Array Uint8ClampedArray WeakMap WeakSet atob btoa clearImmediate clearInterval clearTimeout console crypto decodeURI decodeURIComponent encodeURI encodeURIComponent escape eval globalThis isFinite isNaN parseFloat parseInt performance process queueMicrotask setImmediate setInterval setTimeout structuredClone undefined unescape"`,
+    `"AbortController AbortSignal AggregateError Array ArrayBuffer AsyncDisposableStack BigInt BigInt64Array BigUint64Array Boolean Buffer CustomEvent DOMException DataView Date DisposableStack Error EvalError Event EventTarget Float16Array Float32Array Float64Array Function Infinity Int16Array Int32Array Int8Array Iterator JSON Map Math NaN Number Object Promise Proxy RangeError ReferenceError Reflect RegExp Set String SuppressedError Symbol SyntaxError TextDecoder TextEncoder TypeError URIError URL URLSearchParams Uint16Array Uint32Array Uint8Array Uint8ClampedArray WeakMap WeakSet atob btoa clearImmediate clearInterval clearTimeout console crypto decodeURI decodeURIComponent encodeURI encodeURIComponent escape eval globalThis isFinite isNaN parseFloat parseInt performance process queueMicrotask setImmediate setInterval setTimeout structuredClone undefined unescape"`,
   );
 });
 
@@ -95,7 +95,7 @@ test('a node that uses no web global loads none', () => {
     `Object.entries(Object.getOwnPropertyDescriptors(globalThis)).filter(([, { get }]) => get).map(([name]) => name).sort().join(' ')`,
   );
   expect(names).toMatchInlineSnapshot(
-    `"AbortController AbortSignal Buffer CustomEvent DOMException Event EventTarget Float16Array Iterator TextDecoder TextEncoder URL URLSearchParams atob btoa crypto process structuredClone"`,
+    `"AbortController AbortSignal Buffer CustomEvent DOMException Event EventTarget TextDecoder TextEncoder URL URLSearchParams atob btoa crypto process structuredClone"`,
   );
 });
 

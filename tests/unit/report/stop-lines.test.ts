@@ -1,5 +1,5 @@
 import { Chalk } from 'chalk';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { fitScreen } from '../../../src/base/fit-screen.ts';
 import { packagePath } from '../../../src/base/package-path.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { feedbackOf } from '../../../src/class/gradebooks/feedback.ts';
 import { submissionPage } from '../../../src/class/pages/submission-page.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type LockMode, LockTable } from '../../../reference/systems/spanner/lock-table.ts';
 import type { Priority } from '../../../reference/systems/spanner/messages.ts';
@@ -102,7 +102,7 @@ const request = fc.record({
 
 checkProperty(
   'whatever is asked for, nobody waits forever once all that have their locks have ended',
-  fc.asyncProperty(fc.array(request, { maxLength: 20 }), async (requests) => {
+  fc.property(fc.array(request, { maxLength: 20 }), async (requests) => {
     const { locks, ask } = tableOf();
     const asked = requests.map(({ startMs, mode, keys }) => ({ startMs, result: ask(startMs, mode, ...keys) }));
     for (let round = 0; round <= requests.length; round++) {

@@ -1,6 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import ts from 'typescript';
 import { expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { classCsv } from '../../../src/class/grades/class-csv.ts';
@@ -14,6 +13,7 @@ import { buildSubmission } from '../../../src/submission/typescript/build.ts';
 import { hiddenSourceNotes } from '../../../src/submission/typescript/hidden-sources.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { writeFiles } from '../../hand-ins.ts';
+import { tsc } from '../../tsc.ts';
 import { classOf, SPEC } from '../class/grades/small-class.ts';
 
 const STUB = readFileSync(packagePath('templates', 'workspace', 'raft.ts'), 'utf8');
@@ -149,11 +149,10 @@ test.each(LAB_ENTRIES.filter((lab) => existsSync(stubPath(lab))))(
   (lab) => {
     const { name } = lab;
     const stub = readFileSync(stubPath(lab), 'utf8');
-    for (const compilerOptions of [
-      { module: 'esnext', target: 'es2023' },
-      { module: 'commonjs', target: 'es2020' },
-    ]) {
-      const compiled = ts.transpileModule(stub, { compilerOptions }).outputText;
+    for (const options of ['--module esnext --target es2023', '--module commonjs --target es2020']) {
+      const project = folderWith({ 'stub.ts': stub });
+      expect(tsc([...options.split(' '), '--noCheck', 'stub.ts'], project)).toBe('');
+      const compiled = readFileSync(join(project, 'stub.js'), 'utf8');
       const folder = folderWith({
         [`${name}.ts`]: stub,
         [`${name}.js`]: compiled,

@@ -65,7 +65,7 @@ export function shrinkPartition<State, Input, Output>(
 /** Leaves out runs of halving length; `shrink` answers what is kept instead, or undefined to keep all. */
 function halve(places: number[], shrink: (rest: readonly number[]) => number[] | undefined): number[] {
   let kept = places;
-  for (let chunk = Math.ceil(kept.length / 2); chunk >= 1; ) {
+  for (let chunk = Math.ceil(kept.length / 2); chunk >= 1;) {
     let hasShrunk = false;
     for (let from = kept.length - chunk; from > -chunk && kept.length > 1; from -= chunk) {
       const smaller = shrink(kept.filter((_, at) => at < from || at >= from + chunk));

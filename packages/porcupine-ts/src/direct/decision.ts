@@ -2,5 +2,4 @@ import type { Finding } from '../verdict/finding.ts';
 
 /** An order that explains every output, or what is wrong; operations in the partition's numbering. */
 export type Decision =
-  | { readonly legal: true; readonly order: Int32Array }
-  | { readonly legal: false; readonly finding: Finding };
+  { readonly legal: true; readonly order: Int32Array } | { readonly legal: false; readonly finding: Finding };

@@ -25,7 +25,7 @@ export function phantomOrTorn(history: TextHistory, get: number, at: number): Fi
 /** Two gets that begin with one put differ before the shorter one ends, or the shorter one ends within a text. */
 export function forkOrTorn(history: TextHistory, a: number, b: number, from: number): Finding {
   const { texts, written } = history;
-  for (let at = from; at < texts[b]!.length; ) {
+  for (let at = from; at < texts[b]!.length;) {
     const writerA = written.writesAt(texts[a]!, at)[0]!;
     const writerB = written.writesAt(texts[b]!, at)[0];
     if (writerB === undefined) return phantomOrTorn(history, b, at);

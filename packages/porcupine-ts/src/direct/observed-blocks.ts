@@ -93,7 +93,7 @@ function operationsOf(
   if (whole.length === start) return [head].concat(gets);
   const endingAt = new Map<number, number[]>([[start, []]]);
   const appends: number[] = [];
-  for (let at = start; at < whole.length; ) {
+  for (let at = start; at < whole.length;) {
     const alike = written.appendsAt(whole, at);
     if (alike.length === 0) {
       const [put] = written.putsAt(whole, at);

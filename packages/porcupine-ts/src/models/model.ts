@@ -2,8 +2,7 @@ import type { Operation } from '../history/operation.ts';
 
 /** The effect of one operation on one state. */
 export type Step<State> =
-  | { readonly ok: true; readonly state: State }
-  | { readonly ok: false; readonly reason?: string | undefined };
+  { readonly ok: true; readonly state: State } | { readonly ok: false; readonly reason?: string | undefined };
 
 /** Passed to `step`, for models whose single step can take long. */
 export interface StepContext {

@@ -1,7 +1,6 @@
-import { once } from 'node:events';
 import { createReadStream } from 'node:fs';
 import { createGunzip } from 'node:zlib';
-import { Parser, type ReadEntry } from 'tar';
+import { entries, type ReadEntry } from 'tar';
 import { type ArchiveEntry, type ArchiveLabel, type ArchiveReader, TooLarge } from './archive-entry.ts';
 
 const BLOCK_BYTES = 512;
@@ -19,36 +18,30 @@ const KINDS: Partial<Record<ReadEntry['type'], ArchiveEntry['kind']>> = {
 
 /** A tar archive, compressed by gzip or not. */
 export const readTar: ArchiveReader = async (path, receive, { totalBytes, files }) => {
-  let received: Promise<void> = Promise.resolve();
-  let failure: { error: unknown } | undefined;
-  const fail = (error: unknown) => {
-    failure ??= { error };
-  };
+  const chunks = atMost(totalBytes + (files + 1) * OVERHEAD_BYTES, await unpacked(path));
+  // The parser would close the file at the end of the archive, but gzip's checksum comes later.
+  const input = { [Symbol.asyncIterator]: () => ({ next: () => chunks.next() }) };
   let label: ArchiveLabel | undefined;
-  const parser = new Parser({
-    strict: true,
-    maxMetaEntrySize: OVERHEAD_BYTES,
-    onReadEntry: (entry) => {
+  try {
+    for await (const entry of entries(input, { strict: true, maxMetaEntrySize: OVERHEAD_BYTES })) {
       label ??= { comment: entry.globalExtended?.comment ?? '', timeMs: entry.mtime?.getTime() };
-      received = received.then(() => (failure === undefined ? receive(asEntry(entry)) : undefined)).catch(fail);
-      // Whatever has not been read, so that the next entry is reached.
-      received = received.then(() => void entry.resume());
-    },
-  });
-  parser.on('error', fail);
-  let seenBytes = 0;
-  for await (const chunk of await unpacked(path)) {
-    seenBytes += chunk.length;
-    if (seenBytes > totalBytes + (files + 1) * OVERHEAD_BYTES)
-      throw new TooLarge('it exceeds the size limit when unpacked');
-    if (!parser.write(chunk)) await Promise.race([once(parser, 'drain'), once(parser, 'error').catch(fail)]);
-    if (failure !== undefined) throw failure.error;
+      await receive(asEntry(entry));
+    }
+    while (!(await chunks.next()).done);
+  } finally {
+    await chunks.return(undefined);
   }
-  parser.end();
-  await received;
-  if (failure !== undefined) throw failure.error;
   return label ?? { comment: '', timeMs: undefined };
 };
+
+async function* atMost(bytesMax: number, chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+  let seenBytes = 0;
+  for await (const chunk of chunks) {
+    seenBytes += chunk.length;
+    if (seenBytes > bytesMax) throw new TooLarge('it exceeds the size limit when unpacked');
+    yield chunk;
+  }
+}
 
 async function unpacked(path: string): Promise<AsyncIterable<Buffer>> {
   const [first, second] = await firstBytes(path);
@@ -66,5 +59,11 @@ async function firstBytes(path: string): Promise<Buffer> {
 
 function asEntry(entry: ReadEntry): ArchiveEntry {
   const sameAs = entry.type === 'Link' ? entry.linkpath : undefined;
-  return { name: entry.path, kind: KINDS[entry.type] ?? 'device', sameAs, sizeBytes: entry.size, content: () => entry };
+  return {
+    name: entry.path,
+    kind: KINDS[entry.type] ?? 'device',
+    sameAs,
+    sizeBytes: entry.size,
+    content: () => entry.body,
+  };
 }

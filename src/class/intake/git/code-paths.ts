@@ -74,7 +74,7 @@ export class CodePaths {
       mention(textOf(path).replaceAll(/\s/g, '"'), true);
     const own = new Set(withoutHandedOutStubs(paths));
     const built = new Map<string, Buffer>();
-    for (let before = -1; built.size > before; ) {
+    for (let before = -1; built.size > before;) {
       before = built.size;
       for (const [path, content] of this.#files) {
         if (built.has(path) || !this.has(path) || !(own.has(path) || this.#mentioned.has('stubs'))) continue;

@@ -225,7 +225,7 @@ export class GitStore {
 /** A delta has two sizes, and then instructions that either copy a range of the base or insert their own bytes. */
 function withDelta(base: Buffer, delta: Buffer): Buffer {
   let at = 0;
-  for (let sizes = 0; sizes < 2; ) if (delta.readUInt8(at++) < 128) sizes++;
+  for (let sizes = 0; sizes < 2;) if (delta.readUInt8(at++) < 128) sizes++;
   const numberOf = (presentBytes: number): number =>
     [0, 1, 2, 3].reduce((sum, i) => sum + (presentBytes & (1 << i) ? delta.readUInt8(at++) * (1 << (8 * i)) : 0), 0);
   const pieces: Buffer[] = [];

@@ -17,7 +17,7 @@ export function readReftable(table: Buffer): Map<string, string> {
   };
   const number = (): number => {
     let value = -1;
-    for (let byte = 128; byte & 128; ) {
+    for (let byte = 128; byte & 128;) {
       byte = table.readUInt8(at++);
       value = (value + 1) * 128 + (byte & 127);
     }
@@ -28,7 +28,7 @@ export function readReftable(table: Buffer): Map<string, string> {
     const end = start + take(4).readUIntBE(1, 3);
     const recordsEnd = end - 2 - 3 * table.readUInt16BE(end - 2);
     if (recordsEnd <= at) throw new Error('a block of references is empty');
-    for (let name = Buffer.alloc(0); at < recordsEnd; ) {
+    for (let name = Buffer.alloc(0); at < recordsEnd;) {
       const shared = name.subarray(0, number());
       const lengthAndKind = number();
       const kind = lengthAndKind % 8;

@@ -117,7 +117,7 @@ export class FieldReader {
 /** The notes of a step that have this letter (`NOTE`). @throws ProtocolViolation for any note that cannot be read. */
 export function notesOf(letter: string, notes: string): { position: number; text: string }[] {
   const found = [];
-  for (const reader = new FieldReader(notes); !reader.isAtEnd; ) {
+  for (const reader = new FieldReader(notes); !reader.isAtEnd;) {
     const isWanted = reader.letter() === letter;
     const note = { position: reader.integer(), text: reader.rest() };
     if (isWanted) found.push(note);

@@ -110,7 +110,7 @@ export class Mailbox {
     const start = this.read(FIELD.places) / 4;
     const end = start + WORDS_PER_FIELD * this.read(FIELD.placesLength);
     let notes = '';
-    for (let at = start; at < end; ) {
+    for (let at = start; at < end;) {
       const count = Math.min(words[at + WORDS_PER_FIELD]!, FRAMES_MAX);
       let numbers = '';
       for (let index = 0; index < count; index++) numbers += ` ${words[at + WORDS_PER_FIELD * (2 + index)]}`;

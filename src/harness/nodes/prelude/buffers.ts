@@ -8,7 +8,7 @@ type Methods = Record<string, Callable | undefined>;
 // biome-ignore format: a list of words
 const ARRAYS = [
   'Int8Array', 'Uint8Array', 'Uint8ClampedArray', 'Int16Array', 'Uint16Array', 'Int32Array', 'Uint32Array',
-  'Float32Array', 'Float64Array', 'BigInt64Array', 'BigUint64Array',
+  'Float16Array', 'Float32Array', 'Float64Array', 'BigInt64Array', 'BigUint64Array',
 ] as const;
 
 /** Methods that make buffers without asking for the constructor of the object, or can be brought to do so. */

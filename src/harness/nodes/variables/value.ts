@@ -43,7 +43,7 @@ export function showValue(value: Value, chars: number = 60): string {
   }
   const { kind, keys, items, unread = 0 } = value;
   const texts: string[] = [];
-  for (let left = chars; texts.length < items.length && left > 0; ) {
+  for (let left = chars; texts.length < items.length && left > 0;) {
     const index = kind === 'list' ? items.length - 1 - texts.length : texts.length;
     const text = `${kind === 'list' ? '' : `${keys[index]}: `}${showValue(items[index]!, left)}`;
     if (texts.length > 0 && text.length > left) break;

@@ -132,7 +132,7 @@ class GrowingSet implements WorkloadRun {
   /** Reads as often as before. Without reads, the last values of a short test would seem to arrive at once. */
   async #keepReading(clients: readonly Client[], ms: number): Promise<void> {
     const { world, random, settings } = this.#scene;
-    for (const endMs = world.nowMs + ms; world.nowMs < endMs; ) {
+    for (const endMs = world.nowMs + ms; world.nowMs < endMs;) {
       if (this.#targets !== undefined) expectNoFlood(this.#scene, this.#targets);
       await Promise.all([random.pick(clients).request({ type: 'read' }), world.sleep(2_000 / settings.rate)]);
     }

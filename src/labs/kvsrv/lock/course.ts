@@ -68,7 +68,7 @@ function lockClientsTest(clients: number): TestDefinition<LockScenario> {
       const endMs = cluster.world.nowMs + WORK_MS;
       const everybody = background(Promise.all(Array.from({ length: clients }, (_, me) => work(cluster, me, endMs))));
       const progress = () => cluster.uses.completed + cluster.history.completed;
-      for (let before = -1; progress() > before; ) {
+      for (let before = -1; progress() > before;) {
         before = progress();
         if ((await within(cluster.world, PROGRESS_MS, everybody)) !== undefined) return;
       }

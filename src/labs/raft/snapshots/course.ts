@@ -1,6 +1,5 @@
 import { leaderCompleteness, logCompaction, snapshotTransfer } from '../../../contract/raft.ts';
-import { USUAL_YEAR } from '../../../harness/variation.ts';
-import { beyondCourse, type TestDefinition, TestList } from '../../../testkit/verbs.ts';
+import { beyondCourse, type TestDefinition, TestList, USUAL_YEAR } from '../../../testkit/verbs.ts';
 import type { RaftCluster } from '../cluster.ts';
 import { RAFT, type RaftScenario } from '../lab.ts';
 import { SNAPSHOT_INTERVAL } from '../snapshot-service.ts';

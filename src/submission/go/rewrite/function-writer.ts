@@ -106,7 +106,7 @@ export class FunctionWriter {
 
   #partsOf(span: Span): Span[] {
     const parts: Span[] = [];
-    for (let first = span.first; first <= span.last; ) {
+    for (let first = span.first; first <= span.last;) {
       const isLoop = this.#loopEnd[first]! >= 0 && !(span.isLoop && first === span.first);
       const last = isLoop ? this.#loopEnd[first]! : first;
       parts.push({ first, last, isLoop });

@@ -92,7 +92,7 @@ export function readFunction(body: Uint8Array): GoFunction | undefined {
   const count = table[table.length - 1]! + 1;
   if (count > blocks || (hasLoop && count < blocks) || body[reader.at] !== OP.end) return undefined;
   const pieces: Piece[] = [];
-  for (let before: Piece | undefined; pieces.length < count; ) {
+  for (let before: Piece | undefined; pieces.length < count;) {
     const start = (before?.end ?? reader.at) + 1;
     const piece = readPiece(body, start, count - 1 - pieces.length, hasLoop ? table.length : 0);
     if (piece === undefined) return undefined;

@@ -72,7 +72,7 @@ export class RacingClients {
     let puts = 0;
     while (world.nowMs < this.#endMs) {
       const key = random.pick(this.#keys);
-      for (let isRefused = true; isRefused; ) {
+      for (let isRefused = true; isRefused;) {
         const startMs = world.nowMs;
         const put: Put = [key, `${name} ${puts++}`, versions.get(key) ?? 0];
         const answer = await service.soon(clerk.put(...put));

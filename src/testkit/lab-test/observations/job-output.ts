@@ -19,9 +19,7 @@ import { cut, kind, type NodeName, stepsOf } from './queries.ts';
 
 /** What a worker does to an output file that is complete. */
 export type FileChange =
-  | { does: 'write' | 'remove' }
-  | { does: 'rename'; to: string }
-  | { does: 'replace'; lines: number };
+  { does: 'write' | 'remove' } | { does: 'rename'; to: string } | { does: 'replace'; lines: number };
 
 export function showChange(name: string, change: FileChange): string {
   if (change.does === 'replace') return `replaced ${name} by renaming a file of ${change.lines} lines`;

@@ -61,9 +61,7 @@ export function scalarsOf(server: NotedValue): Scalars {
 
 /** A message of the apply channel. `ignored`: it is marked as not valid, or has the unused index 0. */
 export type Delivery =
-  | { index: number; command: string }
-  | { index: number; term: number; snapshot: string }
-  | 'ignored';
+  { index: number; command: string } | { index: number; term: number; snapshot: string } | 'ignored';
 
 /** Reads a message of the apply channel by the types of its fields. Names decide between its numbers. */
 export function deliveryIn(message: NotedValue | undefined): Delivery | undefined {

@@ -8,8 +8,7 @@ import { observeReference } from '../../../scenario/services/run-scenario.ts';
 
 /** A change of the reference with which a check makes some observation: a planted bug in its own test, or any other. */
 export type Example =
-  | string
-  | { bug?: string; patches?: LabBug['patches']; test?: string; seed?: number; variation?: Variation };
+  string | { bug?: string; patches?: LabBug['patches']; test?: string; seed?: number; variation?: Variation };
 
 /** By the kind of observation. */
 export type Examples = Record<string, Example>;

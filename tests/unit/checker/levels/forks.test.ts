@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect } from 'vitest';
 import type { Operation } from '../../../../src/checker/history.ts';
 import { forkConsistency } from '../../../../src/checker/levels/fork-consistency.ts';

@@ -1,5 +1,5 @@
 import { parse } from 'csv-parse/sync';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { fillCanvasExport, fillCanvasTerm } from '../../../../src/class/gradebooks/canvas-csv.ts';
 import { moodleCsv, moodleTermCsv } from '../../../../src/class/gradebooks/moodle-csv.ts';

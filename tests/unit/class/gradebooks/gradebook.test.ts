@@ -1,5 +1,5 @@
 import { parse } from 'csv-parse/sync';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fillCanvasExport } from '../../../../src/class/gradebooks/canvas-csv.ts';
 import { csvText } from '../../../../src/class/gradebooks/csv-text.ts';

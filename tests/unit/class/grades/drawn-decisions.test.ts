@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { Chalk } from 'chalk';
 import { parse } from 'csv-parse/sync';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { fillCanvasExport } from '../../../../src/class/gradebooks/canvas-csv.ts';
 import { feedbackOf } from '../../../../src/class/gradebooks/feedback.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decideLateness } from '../../../../src/class/grades/judge-lateness.ts';
 import type { LatePolicy } from '../../../../src/class/record/grade-spec.ts';

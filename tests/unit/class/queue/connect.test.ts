@@ -42,9 +42,9 @@ test('the packages of the queue are installed where this copy of labs finds them
     'pnpm/global/5/.pnpm/labs/node_modules/labs',
   ];
   expect(places.map((place) => installCommand(join(folder, place)).replace(folder, 'DIR'))).toEqual([
-    'npm install --global --prefix DIR bullmq@6 ioredis@5',
-    'npm install --prefix DIR/project bullmq@6 ioredis@5',
-    'npm install --prefix DIR/project bullmq@6 ioredis@5',
-    'pnpm add --global bullmq@6 ioredis@5',
+    'npm install --global --prefix DIR bullmq@6 ioredis@6',
+    'npm install --prefix DIR/project bullmq@6 ioredis@6',
+    'npm install --prefix DIR/project bullmq@6 ioredis@6',
+    'pnpm add --global bullmq@6 ioredis@6',
   ]);
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { ClassResults } from '../../../../src/class/record/class-results.ts';
 import type { UnitRun } from '../../../../src/class/record/journal-record.ts';

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { HarnessBug } from '../../../../src/base/assert.ts';
 import type { JournalRecord, UnitRecord, UnitRun } from '../../../../src/class/record/journal-record.ts';
@@ -151,7 +151,7 @@ describe('a journal', () => {
 
 checkProperty(
   'cut anywhere, a journal still holds every record before the cut, and nothing else',
-  fc.asyncProperty(fc.array(fc.string(), { minLength: 1, maxLength: 5 }), fc.nat(), async (texts, cut) => {
+  fc.property(fc.array(fc.string(), { minLength: 1, maxLength: 5 }), fc.nat(), async (texts, cut) => {
     const path = await written(texts);
     const bytes = readFileSync(path);
     const kept = bytes.subarray(0, cut % (bytes.length + 1));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { LabsError } from '../../../../src/base/errors.ts';
 import type { Unit } from '../../../../src/class/record/units.ts';

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { writeExcelCopy } from '../../../../src/class/gradebooks/excel-copy.ts';
+import { writeExcelCopy } from '../../../../src/class/grades/excel-copy.ts';
 import { gradeTables } from '../../../../src/class/run/write-grades.ts';
 import { folderWith } from '../../../cli/labs.ts';
 import { randomClass } from '../../pages/random-class.ts';

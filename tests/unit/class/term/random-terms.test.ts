@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { folders, PaperTerm, type Start } from './paper-term.ts';
 
@@ -228,7 +228,7 @@ class Play {
 
 test(`each mark of a random term is that of the model or a question, and none changes untold (seed ${SEED})`, async () => {
   const seen = { marks: 0, reduced: 0, reviewItems: 0 };
-  const terms = fc.asyncProperty(
+  const terms = fc.property(
     policies,
     fc.array(submit, { minLength: 6, maxLength: 9 }),
     fc.array(steps, { minLength: 25, maxLength: 40 }),

@@ -80,7 +80,7 @@ export class FileSystem {
     const rest = namesIn(path);
     let wantsFolder = path.endsWith('/');
     let folder = this.inodes.at(path.startsWith('/') ? ROOT : caller.cwd);
-    for (let symlinks = 0; ; ) {
+    for (let symlinks = 0; ;) {
       if (folder.kind !== 'folder') throw new FileError('ENOTDIR');
       this.require(folder, MAY.search);
       const name = rest.pop() ?? '.';
@@ -118,7 +118,7 @@ export class FileSystem {
   pathOf(start: Folder): string {
     if (start.links === 0) throw new FileError('ENOENT');
     let path = '';
-    for (let folder: Inode = start; folder.kind === 'folder' && folder.ino !== ROOT; ) {
+    for (let folder: Inode = start; folder.kind === 'folder' && folder.ino !== ROOT;) {
       const { ino } = folder;
       folder = this.inodes.at(folder.parent);
       const entries = folder.kind === 'folder' ? [...folder.entries] : [];

@@ -133,7 +133,7 @@ export class Accesses {
       }
       if (isLong) return;
     }
-    for (let at = start; at < end; ) {
+    for (let at = start; at < end;) {
       const first = at & 7;
       const count = Math.min(8 - first, end - at);
       this.#checkWord(goroutine, at, kind | (((1 << count) - 1) << first));

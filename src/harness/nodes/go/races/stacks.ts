@@ -54,7 +54,7 @@ export class Stacks {
   /** The return addresses in the student's code, innermost first. */
   ownFrames(words: Uint32Array, from: number, end: number, count: number): number[] {
     const frames: number[] = [];
-    for (let at = this.nextOwn(words, from, end); at !== 0 && frames.length < count; ) {
+    for (let at = this.nextOwn(words, from, end); at !== 0 && frames.length < count;) {
       const pc = words[at >>> 2]!;
       frames.push(pc);
       at = this.nextOwn(words, at + 8 + this.frameAt(pc), end);

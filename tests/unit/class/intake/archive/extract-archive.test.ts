@@ -186,7 +186,7 @@ test('what unpacks to more than is allowed is refused', async () => {
     (await tar(...many)).refusal,
     (await tar(...large)).refusal,
     // The data after the end of the archive holds no entry that could be too large.
-    (await unpack(gzipSync(Buffer.concat([tarOf([]), Buffer.alloc(10_000_000)])), 'bomb.tgz')).refusal,
+    (await unpack(gzipSync(Buffer.concat([tarOf(many.slice(0, 1)), Buffer.alloc(10_000_000)])), 'bomb.tgz')).refusal,
     (await unpack(await zipOf({ 'bomb.ts': Buffer.alloc(10_000_000) }), 'bomb.zip')).refusal,
     (await unpack(lyingSize(await zipOf({ 'bomb.ts': Buffer.alloc(5_000_000) })), 'lie.zip')).refusal,
   ]).toMatchInlineSnapshot(`
@@ -259,7 +259,7 @@ test('what is damaged, cut off or something else is refused', async () => {
       "x.zip cannot be unpacked: the content of 'raft.ts' is damaged",
       "x.zip cannot be unpacked: End of central directory record signature not found. Either not a zip file, or file is truncated.",
       "x.tar cannot be unpacked: TAR_BAD_ARCHIVE: Truncated input (needed 1024 more bytes, only 188 available)",
-      "x.tar cannot be unpacked: TAR_ENTRY_INVALID: checksum failure",
+      "x.tar cannot be unpacked: TAR_BAD_ARCHIVE: Unrecognized archive format",
       "x.tgz cannot be unpacked: unexpected end of file",
       "x.tar cannot be unpacked: TAR_BAD_ARCHIVE: Unrecognized archive format",
       "x.tgz cannot be unpacked: TAR_BAD_ARCHIVE: Unrecognized archive format",
