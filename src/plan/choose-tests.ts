@@ -3,6 +3,7 @@ import { basename } from 'node:path';
 import { LabsError } from '../base/errors.ts';
 import { expandParts, goNamesIn, partsCalled, testsCalled, testsOfPackage } from '../config/names.ts';
 import type { Course } from '../labs/courses/course.ts';
+import { hasLabPackage } from '../submission/go/own-lab/lab-package.ts';
 import type { Submission } from '../submission/submission.ts';
 import { conventionalModule } from '../submission/typescript/locate.ts';
 import { type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
@@ -44,7 +45,10 @@ function presentTests({ config: { course, entries }, submission }: Workspace): L
   const here = isHandout ? testsOfPackage(course, basename(process.cwd())) : [];
   if (here.length > 0 && readdirSync('.').some((name) => name.endsWith('.go'))) return here;
   const present = [...new Set(all.map(({ entry }) => entry))].filter(
-    ({ name }) => isHandout || (entries[name] ?? conventionalModule(submission.folder, name)) !== undefined,
+    (lab) =>
+      isHandout ||
+      hasLabPackage(submission.folder, lab) ||
+      (entries[lab.name] ?? conventionalModule(submission.folder, lab.name)) !== undefined,
   );
   if (present.length === 0 && !isHandout) {
     throw new LabsError('no-entry', `there is no code for a lab of ${course.name} in ${submission.folder}`, {
