@@ -124,9 +124,10 @@ function ownScenarioFiles(workspace: Workspace, labTree: LabTree | undefined, op
 }
 
 /** Tells whether a workspace's folder has no code at any of the usual places. */
-export function lacksCode({ config, submission: { folder, courseId } }: Workspace): boolean {
+export function lacksCode({ config, submission: { folder, courseId, language } }: Workspace): boolean {
+  if (config.handout !== undefined || courseId !== undefined || language === 'Go') return false;
   const places = { ...config, labs: entriesOf(config.course) };
-  return config.handout === undefined && courseId === undefined && TYPESCRIPT.find(folder, places) === undefined;
+  return TYPESCRIPT.find(folder, places) === undefined;
 }
 
 /** The workspace of a command that works only with our ports. It has them wherever they can run. */

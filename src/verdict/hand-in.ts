@@ -36,7 +36,7 @@ export function reviewItemOf(
     return `several folders have a handout (${handouts.join(', ')}), and tests fail in the outermost one: keep only the one that counts`;
   const strays = firstNames(straysOf(handIn), TOLD_MAX).join(', ');
   if (strays !== '' && absentLabs !== undefined)
-    return `no module for ${absentLabs.join(' or ')} is where grading looks for it, but there may be one in ${strays}: put it into the top folder, under the name of its lab`;
+    return `no module for ${absentLabs.join(' or ')} is where grading looks for it, but there may be one in ${strays}: put it into the top folder, under the name of its lab${straysOf(handIn).some((path) => path.endsWith('.go')) ? ', beside a go.mod' : ''}`;
   if (strays !== '')
     return `the tests have run our stub, but there is other code in ${strays}: keep only the code that counts`;
   const isUnbuilt = runs.some(({ failure, status }) => failure?.kind === 'build' && status !== 'harness-error');
