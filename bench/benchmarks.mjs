@@ -4,6 +4,7 @@ export const BENCHMARKS = [
   'checkers',
   'large-histories',
   'autograder',
+  'own-labs',
   'handout-modules',
   'search',
   'races',
