@@ -153,8 +153,8 @@ hint:  name a file in a folder that exists and may be written
     const attempts = [
       ['init', below],
       ['ci', '--reports', below],
-      ['grade', join(home, 'class'), '--out', below, '--allow-weaker-jail'],
-      ['grade', join(home, 'class'), '--out', join(home, 'file'), '--allow-weaker-jail'],
+      ['grade', join(home, 'class'), '--out', below, '--allow-weaker-sandbox'],
+      ['grade', join(home, 'class'), '--out', join(home, 'file'), '--allow-weaker-sandbox'],
       ['export', 'gradescope', '--out', below],
     ];
     const refused = await Promise.all(attempts.map((args) => refusal(...args)));

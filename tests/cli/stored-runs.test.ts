@@ -68,7 +68,7 @@ test('the same regrade resumes one that was interrupted, and no other', async ()
   const cwd = course();
   await store(cwd, 'run', machine());
   const regrade = async (more = '') =>
-    /grading into (\S+):/.exec(await told(cwd, `regrade run --recount${more} --allow-weaker-jail`))?.[1];
+    /grading into (\S+):/.exec(await told(cwd, `regrade run --recount${more} --allow-weaker-sandbox`))?.[1];
   expect(await regrade()).toBe('run-2');
   // A run that has not ended lacks this file.
   rmSync(join(cwd, 'run-2', 'timings.json'));
@@ -117,8 +117,8 @@ test('an option of the staff that has no effect says so', async () => {
   const cwd = course();
   await store(cwd, 'run', machine());
   const commands = [
-    'grade --out run --timings run/timings.json --keep-time ann --allow-weaker-jail',
-    'regrade run --only 2B --late-policy config --allow-weaker-jail',
+    'grade --out run --timings run/timings.json --keep-time ann --allow-weaker-sandbox',
+    'regrade run --only 2B --late-policy config --allow-weaker-sandbox',
     'verify run --student ann --runs 5 --seed 1',
     'merge-reports run --config grading.config.json',
   ];

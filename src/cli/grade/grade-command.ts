@@ -15,7 +15,7 @@ export function addGradeOptions(command: Command): Command {
     .option('--redis <url>', 'send the tests to `labs worker` processes through this Redis or Valkey server')
     .option('--strict-isolation', 'give each server its own sandbox, instead of one per test')
     .option(
-      '--allow-weaker-sandbox, --allow-weaker-jail',
+      '--allow-weaker-sandbox',
       'run students’ code even if the sandbox is incomplete; `labs doctor` shows what is missing',
     )
     .addOption(new Option('--seeds, --seed <n>').hideHelp().argParser(refuseSeeds))

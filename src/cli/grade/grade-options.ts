@@ -7,7 +7,7 @@ export interface ClassOptions extends ConfigOptions {
   solution?: string;
   jobs?: string;
   strictIsolation?: boolean;
-  allowWeakerJail?: boolean;
+  allowWeakerSandbox?: boolean;
   redis?: string;
   reporter: string;
 }

@@ -32,13 +32,13 @@ export interface Workers {
 }
 
 /** With a queue, this machine only reads the submissions, in the best sandbox that it has. */
-export function planWorkers({ redis, jobs, allowWeakerJail }: ClassOptions): { workers: Workers; notes: string[] } {
+export function planWorkers({ redis, jobs, allowWeakerSandbox }: ClassOptions): { workers: Workers; notes: string[] } {
   if (redis === undefined)
-    return { workers: { redis, jobs: parseJobs(jobs), allowsWeakerSandbox: allowWeakerJail ?? false }, notes: [] };
+    return { workers: { redis, jobs: parseJobs(jobs), allowsWeakerSandbox: allowWeakerSandbox ?? false }, notes: [] };
   const reason = 'with --redis: give it to `labs worker`';
   return {
     workers: { redis, jobs: parseJobs(undefined), allowsWeakerSandbox: true },
-    notes: [...noEffect(jobs, '--jobs', reason), ...noEffect(allowWeakerJail, '--allow-weaker-sandbox', reason)],
+    notes: [...noEffect(jobs, '--jobs', reason), ...noEffect(allowWeakerSandbox, '--allow-weaker-sandbox', reason)],
   };
 }
 

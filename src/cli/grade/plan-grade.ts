@@ -59,7 +59,7 @@ export function planGrade(paths: readonly string[], target: Target, options: Gra
     checkSealed(sealed, { hasCode, wasAnonymous, isOpen }, options);
   }
   const shard = options.shard === undefined ? undefined : parseShard(options.shard, process.env);
-  const { workers, notes: ofWorkers } = planWorkers(sealed ? { ...options, allowWeakerJail: true } : options);
+  const { workers, notes: ofWorkers } = planWorkers(sealed ? { ...options, allowWeakerSandbox: true } : options);
   const { sandbox } = isolationFor(spec, workers);
   const warnings = hasCode && workers.redis === undefined ? checkMachine(spec) : [];
   // A start that only corrects the run needs no solution.

@@ -40,7 +40,7 @@ const REPORTS: Groups = {
   'Reports for other programs:': ['reporter', 'output', 'report', 'reports', 'metadata', 'stop-after'],
 };
 const COMPUTERS: Groups = {
-  'Computers:': ['jobs', 'shard', 'timings', 'redis', 'strict-isolation', 'allow-weaker-jail'],
+  'Computers:': ['jobs', 'shard', 'timings', 'redis', 'strict-isolation', 'allow-weaker-sandbox'],
 };
 const SANDBOX: Groups = { 'Untrusted code:': ['host', 'strict-isolation'] };
 
@@ -74,7 +74,7 @@ const OPTION_GROUPS: Readonly<Record<string, Groups>> = {
   list: { ...VERDICT, ...CODE },
   shrink: { ...VERDICT, ...CODE, ...SANDBOX },
   fuzz: { ...VERDICT, ...CODE, ...SANDBOX },
-  ui: { ...VERDICT, ...CODE, ...SANDBOX, 'For course staff:': ['lecture', 'class', 'allow-weaker-jail'] },
+  ui: { ...VERDICT, ...CODE, ...SANDBOX, 'For course staff:': ['lecture', 'class', 'allow-weaker-sandbox'] },
   'go test': {
     'Choosing and running tests:': ['skip', 'list', 'short', 'shuffle', 'timeout', 'parallel', 'jobs'],
     'Building:': ['machine', 'real-clock', 'edition', 'tags', 'vet', 'C'],

@@ -14,7 +14,7 @@ export function verifyCommand(): Command {
     .option('--real-clock', 'repeat the course’s tests as plain Go')
     .option('-j, --jobs <j>', 'number of tests to run in parallel (default: one per core)')
     .option(
-      '--allow-weaker-sandbox, --allow-weaker-jail',
+      '--allow-weaker-sandbox',
       'run students’ code even if the sandbox is incomplete; `labs doctor` shows what is missing',
     )
     .addOption(new Option('--reporter <name>', 'output format').choices(['text', 'json']).default('text'))

@@ -23,14 +23,14 @@ export interface WorkerCommandOptions {
   jobs?: string;
   machine?: string;
   realClock?: boolean;
-  allowWeakerJail?: boolean;
+  allowWeakerSandbox?: boolean;
 }
 
 /** `labs worker` takes work from the queue until it is stopped. Returns the exit code. */
 export async function runWorker(options: WorkerCommandOptions): Promise<number> {
-  const { redis, jobs, machine, realClock, allowWeakerJail } = options;
+  const { redis, jobs, machine, realClock, allowWeakerSandbox } = options;
   const atATime = parseJobs(jobs);
-  const isolationOf = isolations(allowWeakerJail ?? false);
+  const isolationOf = isolations(allowWeakerSandbox ?? false);
   const isNative =
     chooseMachine(machineFor(machineWithClock(machine, realClock))) === 'native' && findSandbox().sandbox.hasBubblewrap;
   const tools = { labs: labsVersion(), go: installedGo(), isNative, isRealClock: realClock && isNative };

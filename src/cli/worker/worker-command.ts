@@ -11,7 +11,7 @@ export function workerCommand(): Command {
     .option('--real-clock', 'take only the jobs that run as plain Go')
     .option('-j, --jobs <j>', 'number of tests to run in parallel (default: one per core)')
     .option(
-      '--allow-weaker-sandbox, --allow-weaker-jail',
+      '--allow-weaker-sandbox',
       'run students’ code even if the sandbox is incomplete; `labs doctor` shows what is missing',
     )
     .action(async (options: WorkerCommandOptions) => {

@@ -17,7 +17,18 @@ describe.skipIf(!HAS_SANDBOX)('files that the grader may not use', () => {
   /** Grades without root's right to read every file. */
   function grade(out: string, mounts: readonly string[] = []) {
     const labs = [process.execPath, packagePath('bin', 'labs.js'), 'grade', 'class', '--roster', 'roster.csv'];
-    const args = ['--dev-bind', '/', '/', ...mounts, '--cap-drop', 'ALL', ...labs, '--allow-weaker-jail', '--out', out];
+    const args = [
+      '--dev-bind',
+      '/',
+      '/',
+      ...mounts,
+      '--cap-drop',
+      'ALL',
+      ...labs,
+      '--allow-weaker-sandbox',
+      '--out',
+      out,
+    ];
     return spawnSync('bwrap', args, { cwd: desk.folder, encoding: 'utf8' });
   }
 

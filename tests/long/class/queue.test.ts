@@ -70,7 +70,7 @@ function startRedis(...more: string[]): Promise<Started> {
 }
 
 function startWorker(env = {}, address = url): Promise<Started> {
-  const args = [packagePath('bin', 'labs.js'), 'worker', '--redis', address, '--jobs', '1', '--allow-weaker-jail'];
+  const args = [packagePath('bin', 'labs.js'), 'worker', '--redis', address, '--jobs', '1', '--allow-weaker-sandbox'];
   return start(process.execPath, args, /at a time/, env);
 }
 
@@ -106,7 +106,7 @@ function withGo(script: string) {
 }
 
 const grade = (out: string, ...more: string[]) =>
-  labs(['grade', 'submissions', '--parts', '3A', '--out', out, '--allow-weaker-jail', ...more], { cwd: folder });
+  labs(['grade', 'submissions', '--parts', '3A', '--out', out, '--allow-weaker-sandbox', ...more], { cwd: folder });
 
 const gradesOf = (out: string) => readFileSync(join(folder, out, 'grades.json'), 'utf8');
 
@@ -166,7 +166,7 @@ describe.skipIf(!hasRedis())('a queue on a real Redis', () => {
     await startRedis('--requirepass', password);
     const errors = [];
     for (const login of ['', `:${password}x@`]) {
-      const { stderr } = await labs(['worker', '--redis', url.replace('//', `//${login}`), '--allow-weaker-jail']);
+      const { stderr } = await labs(['worker', '--redis', url.replace('//', `//${login}`), '--allow-weaker-sandbox']);
       errors.push(
         stderr
           .split('\n')[0]
@@ -369,7 +369,7 @@ describe.skipIf(!hasRedis())('a queue on a real Redis', () => {
       });
 
       writeFileSync(join(folder, 'in-go', 'ann', 'src', 'raft', 'more.go'), 'package raft\n');
-      const args = ['grade', 'in-go', '--parts', '3A', '--out', 'go-run', '--allow-weaker-jail', ...config];
+      const args = ['grade', 'in-go', '--parts', '3A', '--out', 'go-run', '--allow-weaker-sandbox', ...config];
       const { exitCode, stderr } = await labs(args, { cwd: folder, env: otherGo });
       expect(`${exitCode} ${withoutNotes(stderr)}`).toContain(
         `2 error: the run was graded with Go ${version}, but this machine has Go 1.27.99`,
@@ -386,7 +386,7 @@ test('an address where no Redis answers, or that is none, is explained', async (
     const grader = await labs(['grade', 'one', '--parts', 'raft/election', '--out', 'nowhere', '--redis', address], {
       cwd: folder,
     });
-    const worker = await labs(['worker', '--redis', address, '--allow-weaker-jail'], { cwd: folder });
+    const worker = await labs(['worker', '--redis', address, '--allow-weaker-sandbox'], { cwd: folder });
     expect([worker.exitCode, worker.stderr]).toEqual([grader.exitCode, withoutNotes(grader.stderr)]);
     errors.push(`${worker.exitCode} ${worker.stderr.replaceAll(String(port), 'PORT').trimEnd()}`);
   }

@@ -29,7 +29,18 @@ function upload(): void {
 }
 
 async function grade(out: string, ...more: string[]): Promise<void> {
-  const args = ['grade', 'submissions', '--parts', '2A', '--out', out, '--jobs', '1', '--allow-weaker-jail', ...more];
+  const args = [
+    'grade',
+    'submissions',
+    '--parts',
+    '2A',
+    '--out',
+    out,
+    '--jobs',
+    '1',
+    '--allow-weaker-sandbox',
+    ...more,
+  ];
   const { exitCode, stderr } = await labs(args, { cwd: folder });
   expect(`${exitCode} ${exitCode === 0 ? '' : stderr}`).toBe('0 ');
 }
@@ -108,7 +119,7 @@ test('what cannot be merged is explained, and changes nothing', async () => {
     hint:  name a folder that \`labs grade DIR --out RUN\` made",
     ]
   `);
-  const again = await labs(['grade', 'submissions', '--parts', '2A', '--out', '3/shard-1', '--allow-weaker-jail'], {
+  const again = await labs(['grade', 'submissions', '--parts', '2A', '--out', '3/shard-1', '--allow-weaker-sandbox'], {
     cwd: folder,
   });
   expect(`${again.exitCode} ${again.stderr}`.replaceAll(folder, 'DIR')).toMatchInlineSnapshot(`

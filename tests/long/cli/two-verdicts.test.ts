@@ -275,7 +275,7 @@ describe('a class', () => {
       }),
     });
     cpSync(buggyReference(followerDoesNotPersist), join(folder, 'class', 'ada'), { recursive: true });
-    const { stdout, stderr } = await labs(['grade', 'class', '--assignment', 'lab3', '--allow-weaker-jail'], {
+    const { stdout, stderr } = await labs(['grade', 'class', '--assignment', 'lab3', '--allow-weaker-sandbox'], {
       cwd: folder,
     });
     expect(stdout, stderr).toMatch(/ada +2 of 2 +3C 2\/2 {2}course 1\/1\n/);
@@ -289,7 +289,7 @@ describe('a class', () => {
 describe('the page of a student', () => {
   it('has a build error once, and what it costs in one line', async () => {
     const folder = folderWith({ 'class/ada/raft.ts': 'export const makeRaft = (;' });
-    await labs(['grade', 'class', '--parts', '2A', '--out', 'out', '--allow-weaker-jail'], { cwd: folder });
+    await labs(['grade', 'class', '--parts', '2A', '--out', 'out', '--allow-weaker-sandbox'], { cwd: folder });
     const [name] = readdirSync(join(folder, 'out'), { recursive: true }).filter((path) => /ada.*html$/.test(path));
     const page = readFileSync(join(folder, 'out', name), 'utf8');
     expect(page.match(/raft\.ts:1/g)).toHaveLength(1);

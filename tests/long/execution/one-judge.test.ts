@@ -139,10 +139,10 @@ test.each(RUNS)('every command gives a run of $id the same verdict, cost and exi
   expect(await json('ci', id, '--jobs', '1', '--host', 'vm')).toMatchObject({ ...outcome, exitCode });
   await expectSameForToken(cwd, token, exitCode);
   const grade = ['grade', 'class', '--config', 'grading.config.json', '--out', 'out'];
-  await labs([...grade, '--jobs', '1', '--allow-weaker-jail'], { cwd });
+  await labs([...grade, '--jobs', '1', '--allow-weaker-sandbox'], { cwd });
   const [{ report }] = JSON.parse(readFileSync(join(cwd, 'out', 'grades.json'), 'utf8')).submissions;
   expect(outcomeIn(report)).toEqual(outcome);
-  const { stdout } = await labs(['verify', 'out', '--student', 'ada', '--allow-weaker-jail'], { cwd });
+  const { stdout } = await labs(['verify', 'out', '--student', 'ada', '--allow-weaker-sandbox'], { cwd });
   const reasons = [`rule ${row.rule}: `, ...(row.rulings ?? []).map((name) => `ruling ${describeRuling(name)}`)];
   // It explains only lost points.
   expect(stdout.match(/(?<=^ {2})(rule \S+ |ruling .*)/gm) ?? [], stdout).toEqual(outcome.cost > 0 ? reasons : []);

@@ -37,7 +37,7 @@ describe.skipIf(!hasChromium('a class of 150'))('a class of 150', () => {
   let page: Page;
   beforeAll(async () => {
     cpSync(packagePath('reference', 'labs'), join(folder, 'class', 'correct'), { recursive: true });
-    const options = ['--parts', '2A', '--roster', 'roster.csv', '--out', 'run', '--allow-weaker-jail'];
+    const options = ['--parts', '2A', '--roster', 'roster.csv', '--out', 'run', '--allow-weaker-sandbox'];
     const { exitCode, stderr } = await labs(['grade', 'class', ...options], { cwd: folder });
     expect(exitCode, stderr).toBe(0);
     // The page begins while the first result is being written, however fast the machine is.
@@ -47,7 +47,7 @@ describe.skipIf(!hasChromium('a class of 150'))('a class of 150', () => {
     browser = await launchChromium();
     ui = await openUi(
       browser,
-      startLabs(['ui', '--class', 'run', '--allow-weaker-jail', '--no-open'], { cwd: folder }),
+      startLabs(['ui', '--class', 'run', '--allow-weaker-sandbox', '--no-open'], { cwd: folder }),
     );
     page = ui.page;
   });
