@@ -42,6 +42,8 @@ export function decideOrder(history: History, rules: Rules, options: CheckOption
   const search = findSchedule(dependencies, budget);
   if (search.outcome === 'found') return { outcome: 'ok', order: search.order };
   if (search.outcome === 'impossible') return noOrder(history, rules, budget);
+  const timely = rules.realtime === 'none' ? timelyOrder(observed, rules, budget) : undefined;
+  if (timely !== undefined) return { outcome: 'ok', order: timely };
   const reason = `the search for an order of ${history.length} operations ran out of its budget of ${maxSteps} steps or ${maxMemoryBytes} bytes`;
   return { outcome: 'unknown', reason };
 }
@@ -60,6 +62,18 @@ function strictOrder(observed: Observations, rules: Rules, budget: Budgets): rea
     if (order !== undefined) return order;
   }
   return undefined;
+}
+
+/**
+ * Looks for an order in which the updates commit in real time, as they do in most systems whose reads are stale. That leaves
+ * choices only among concurrent writes.
+ */
+function timelyOrder(observed: Observations, rules: Rules, budget: Budgets): readonly number[] | undefined {
+  const dependencies = knownDependencies(observed, { ...rules, realtime: 'updates' }, budget.maxMemoryBytes);
+  forceWrites(dependencies, budget.maxMemoryBytes);
+  if (hasCycle(dependencies.graph)) return undefined;
+  const schedule = findSchedule(dependencies, budget);
+  return schedule.outcome === 'found' ? schedule.order : undefined;
 }
 
 function quickOrder(dependencies: DependencyGraph, budget: Budgets): readonly number[] | undefined {

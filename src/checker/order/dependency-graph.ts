@@ -6,7 +6,10 @@ import { NONE } from './versions.ts';
 export interface Rules {
   /** True when a client's operations keep their order. */
   readonly session: boolean;
-  /** The operations that respect real time: those that had returned come before those that were called later. */
+  /**
+   * The operations that respect real time: those that had returned come before those that were called later. With `updates`, a
+   * snapshot may still be stale.
+   */
   readonly realtime: 'none' | 'updates' | 'all';
   /**
    * True when an operation reads at one moment and writes at a later one. Of two operations that write the same key,

@@ -151,7 +151,8 @@ function addRealTime(dependencies: DependencyGraph, which: 'updates' | 'all'): v
       graph.addEdge(dependencies.commit(returned[next]!), node, EDGE.pass);
       moment = node;
     }
-    if (moment !== -1) graph.addEdge(moment, dependencies.begin(place), EDGE.realtime);
+    const node = which === 'all' ? dependencies.begin(place) : dependencies.commit(place);
+    if (moment !== -1) graph.addEdge(moment, node, EDGE.realtime);
   }
 }
 

@@ -49,7 +49,7 @@ function blockOf(dependencies: DependencyGraph, version: number, which: 'updates
   let [first, last] = [writer, writer];
   for (const place of dependencies.readersOf[version]!) {
     const operation = history[place]!;
-    if (which === 'updates' && !isUpdate(operation)) continue;
+    if (which === 'updates' && (dependencies.rules.snapshot || !isUpdate(operation))) continue;
     if (operation.returnAt! < (history[first]!.returnAt ?? Number.POSITIVE_INFINITY)) first = place;
     if (operation.callAt > history[last]!.callAt) last = place;
   }
