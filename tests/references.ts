@@ -8,7 +8,7 @@ import { DIGESTS } from './stored-digests.ts';
 export type Write = (folder: string) => void;
 
 /** The digests of Go depend on its exact version. */
-const STORED_GO = '1.26.8';
+const STORED_GO = '1.27.5';
 
 export function copyOf(...references: string[]): Write {
   return (folder) => {

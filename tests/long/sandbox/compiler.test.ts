@@ -10,7 +10,7 @@ import { compileInSandbox, LIMITS } from '../../../src/submission/go/compile-in-
 import { findLabTree, type LabTree } from '../../../src/submission/go/go-target.ts';
 import { preparationTool } from '../../../src/submission/go/preparation-tool.ts';
 import { standardPackages } from '../../../src/submission/go/standard-packages.ts';
-import { findToolchain, minorVersion } from '../../../src/submission/go/toolchain.ts';
+import { findToolchain } from '../../../src/submission/go/toolchain.ts';
 import { LAB_ENTRIES } from '../../../src/submission/lab-entries.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
@@ -84,10 +84,7 @@ const ATTACKS: Readonly<Record<string, GoAttack>> = {
   'sums on a pipe': { pipes: ['go.sum'] },
   'a toolchain and flags of its own': {
     files: {
-      // Older versions refuse the line.
-      ...(hasGo() && minorVersion(findToolchain().version) >= 21
-        ? { 'go.mod': `${MODULE}\ntoolchain go1.99.0\n` }
-        : {}),
+      'go.mod': `${MODULE}\ntoolchain go1.99.0\n`,
       'go.env': `GOFLAGS=-toolexec=${OTHER}/mark.sh\n`,
       '.config/go/env': `GOFLAGS=-toolexec=${OTHER}/mark.sh\n`,
       'raft/more.go': `package raft\n\n//go:generate ${OTHER}/mark.sh true\n`,

@@ -26,7 +26,7 @@ const NEEDS_NAMES = [
   'heartbeats/a-leader-waits-for-all-followers-before-it-sends-again',
 ];
 /** Another compiler plays other runs, and makes code for other lines. */
-const STORED_WITH = 'go1.26.8';
+const STORED_WITH = 'go1.27.5';
 
 const linesOf = (full) => full?.suspects.slice(0, REPORTED).map(({ file, line }) => `${file}:${line}`);
 
