@@ -13,7 +13,6 @@ import { LABS, timeCommand } from './time-command.mjs';
 const ROUNDS = Number(process.env.ROUNDS) || sized(3, 1);
 const EXAMPLES = packagePath('templates', 'lab');
 const LANGUAGES = ['typescript', 'go'];
-const ONE_SEED = ['--seeds', '1'];
 /** The folder of each lab's config, and its quickest part. */
 const LAB_FACTS = { pb: { folder: '.', quickest: 'views' }, gset: { folder: 'gset', quickest: 'cost' } };
 const COMMANDS = {
@@ -28,7 +27,7 @@ async function cpuSeconds(root, { lab, command, language, part }) {
   cpSync(join(folderFor(join(EXAMPLES, lab), language), 'solution'), code, { recursive: true });
   const sources = language === 'go' ? join(code, lab) : code;
   appendFileSync(join(sources, readdirSync(sources)[0]), `// ${Date.now()}\n`);
-  const words = [...COMMANDS[command](work, part), ...(part ? ONE_SEED : []), '--jobs', '1'];
+  const words = [...COMMANDS[command](work, part), '--jobs', '1'];
   const cwd = join(root, 'course', LAB_FACTS[lab].folder);
   const { exitCode, lines, stderr, cpuS } = await timeCommand([...LABS, ...words], { cwd });
   if (exitCode !== 0) throw new Error(`labs ${words.join(' ')}: ${lines.join('\n')}\n${stderr}`);
