@@ -59,7 +59,8 @@ export async function lackOfOurs(
   );
 }
 
-function linesOf(build: FailedBuild): string[] {
+/** The compiler's lines, with the paths of the sources in place of those of our copies. */
+export function linesOf(build: FailedBuild): string[] {
   const lines = build.output.split('\n').filter((line) => line !== '' && !/^(# |go: downloading )/.test(line));
   return lines.map((line) => withPath(line.replace(PLACE_IN_COPY, ''), build));
 }
