@@ -27,7 +27,7 @@ async function cpuSeconds(root, { lab, command, language, part }) {
   cpSync(join(folderFor(join(EXAMPLES, lab), language), 'solution'), code, { recursive: true });
   const sources = language === 'go' ? join(code, lab) : code;
   appendFileSync(join(sources, readdirSync(sources)[0]), `// ${Date.now()}\n`);
-  const words = [...COMMANDS[command](work, part), '--jobs', '1'];
+  const words = [...COMMANDS[command](work, part), '--config', 'grading.config.json', '--jobs', '1'];
   const cwd = join(root, 'course', LAB_FACTS[lab].folder);
   const { exitCode, lines, stderr, cpuS } = await timeCommand([...LABS, ...words], { cwd });
   if (exitCode !== 0) throw new Error(`labs ${words.join(' ')}: ${lines.join('\n')}\n${stderr}`);
