@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { known } from '../../../src/base/assert.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
+import { entryOf } from '../../../src/scenarios/own-lab/record.ts';
 import { findSubmission } from '../../../src/submission/find-submission.ts';
 import { commonModulesFolder } from '../../../src/submission/go/common-modules.ts';
 import { compileInSandbox, LIMITS } from '../../../src/submission/go/compile-in-sandbox.ts';
@@ -11,12 +12,15 @@ import { findLabTree, type LabTree } from '../../../src/submission/go/go-target.
 import { preparationTool } from '../../../src/submission/go/preparation-tool.ts';
 import { standardPackages } from '../../../src/submission/go/standard-packages.ts';
 import { findToolchain } from '../../../src/submission/go/toolchain.ts';
-import { LAB_ENTRIES } from '../../../src/submission/lab-entries.ts';
+import { entryCalled } from '../../../src/submission/lab-entries.ts';
+import type { LabEntry } from '../../../src/testkit/lab-test/lab-entry.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { HAS_SANDBOX, SANDBOX } from '../../hostile/grade-hostile.ts';
+import { LAB_FOR_BOTH, tallyInGo } from '../../tiny-lab.ts';
+import { compile } from '../../user-scenarios.ts';
 
-const RAFT = LAB_ENTRIES.filter(({ name }) => name === 'raft');
+const RAFT = known(entryCalled('raft'), 'entry of Raft');
 const CANARY = 'canary-77c0';
 
 /** Another student's work, and a program that leaves a mark when it runs. */
@@ -105,16 +109,45 @@ const ATTACKS: Readonly<Record<string, GoAttack>> = {
   },
 };
 
-function labTreeOf({ files = {}, links = {}, pipes = [] }: GoAttack): LabTree {
+/** Adds an attack to the module in a folder. @param name the package that takes the place of `raft`. */
+function plant({ files = {}, links = {}, pipes = [] }: GoAttack, folder: string, name: string): string {
+  const placeOf = (path: string) => join(folder, path.replace(/^raft\//, `${name}/`));
+  for (const [path, content] of Object.entries({ 'go.mod': MODULE, ...files })) {
+    mkdirSync(dirname(placeOf(path)), { recursive: true });
+    writeFileSync(placeOf(path), content.replace(/^package raft/, `package ${name}`));
+  }
+  for (const [path, target] of Object.entries(links)) symlinkSync(target, placeOf(path));
+  for (const path of pipes) spawnSync('mkfifo', [placeOf(path)]);
+  return folder;
+}
+
+function labTreeOf(attack: GoAttack): LabTree {
   const folder = folderWith({});
   cpSync(packagePath('reference', 'go', 'src'), folder, { recursive: true });
-  for (const [path, content] of Object.entries({ 'go.mod': MODULE, ...files })) {
-    mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(join(folder, path), content);
+  return findLabTree(plant(attack, folder, 'raft')) as LabTree;
+}
+
+/** What becomes of each attack on a lab. */
+async function outcomes(lab: LabEntry, folderOf: (attack: GoAttack) => string): Promise<Record<string, string>> {
+  const told: Record<string, string> = {};
+  for (const [name, attack] of Object.entries(ATTACKS)) {
+    const root = folderOf(attack);
+    try {
+      const { bundleFiles } = await findSubmission(root, { labs: [lab], isHandedIn: true }).load([lab], {
+        sandbox: SANDBOX,
+      });
+      const { codePath } = known(bundleFiles[lab.name], 'bundle');
+      told[name] = readFileSync(codePath, 'latin1').includes(CANARY) ? 'reads the canary' : 'compiles';
+    } catch (error) {
+      const { message } = error as Error;
+      expect(message).not.toContain(CANARY);
+      // What follows are the words of one version of Go.
+      const [line = ''] = message.split(/\n| ended with/);
+      told[name] = line.replaceAll(root, 'DIR');
+    }
   }
-  for (const [path, target] of Object.entries(links)) symlinkSync(target, join(folder, path));
-  for (const path of pipes) spawnSync('mkfifo', [join(folder, path)]);
-  return findLabTree(folder) as LabTree;
+  expect(existsSync(join(OTHER, 'has-run'))).toBe(false);
+  return told;
 }
 
 /** Types of which each is twice as large as the one before, and a comparison that the compiler writes out. */
@@ -144,25 +177,7 @@ it.skipIf(!HAS_SANDBOX || !hasGo())('code that keeps the compiler busy for ever 
 it.skipIf(!HAS_SANDBOX || !hasGo())(
   'the compiler reads nothing of others, runs nothing and comes to an end',
   async () => {
-    const told: Record<string, string> = {};
-    for (const [name, attack] of Object.entries(ATTACKS)) {
-      const target = labTreeOf(attack);
-      try {
-        const { codePath } = known(
-          (await findSubmission(target.root, { labs: RAFT, isHandedIn: true }).load(RAFT, { sandbox: SANDBOX }))
-            .bundleFiles.raft,
-          'bundle',
-        );
-        told[name] = readFileSync(codePath, 'latin1').includes(CANARY) ? 'reads the canary' : 'compiles';
-      } catch (error) {
-        const { message } = error as Error;
-        expect(message).not.toContain(CANARY);
-        // What follows are the words of one version of Go.
-        const [line = ''] = message.split(/\n| ended with/);
-        told[name] = line.replaceAll(target.root, 'DIR');
-      }
-    }
-    expect(existsSync(join(OTHER, 'has-run'))).toBe(false);
+    const told = await outcomes(RAFT, (attack) => labTreeOf(attack).root);
     expect(told).toMatchInlineSnapshot(`
       {
         "a constant without end": "the submission does not compile: the compiler",
@@ -182,3 +197,25 @@ it.skipIf(!HAS_SANDBOX || !hasGo())(
     `);
   },
 );
+
+it.skipIf(!HAS_SANDBOX || !hasGo())('so it does for a lecturer’s lab', async () => {
+  const { lab } = await compile(LAB_FOR_BOTH);
+  const files = { 'tally/tally.go': tallyInGo()['tally/tally.go'].replace('course/lab', '6.824/lab') };
+  expect(await outcomes(entryOf(lab), (attack) => plant(attack, folderWith(files), 'tally'))).toMatchInlineSnapshot(`
+    {
+      "a constant without end": "the submission does not compile: the compiler",
+      "a file of another’s, embedded": "tally/more.go:5:1: a submission cannot embed files",
+      "a folder of another’s behind a link": "the submission does not compile",
+      "a module of another’s by a workspace": "the submission does not compile",
+      "a module of another’s by replace": "the submission does not compile",
+      "a toolchain and flags of its own": "compiles",
+      "code in C": "tally/more.go:4:8: a submission cannot use C",
+      "code in C in a package of the course": "the submission does not compile",
+      "flags for a linker": "the submission does not compile",
+      "more data than there is memory": "the submission does not compile: the compiler",
+      "sums on a pipe": "go.sum in the submission is neither a file nor a folder",
+      "the same in a package of the course": "the submission does not compile",
+      "the same in a vendored package": "the submission does not compile",
+    }
+  `);
+});
