@@ -1,4 +1,4 @@
-import { cpSync } from 'node:fs';
+import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { LabsError } from '../base/errors.ts';
 import { realPath } from '../base/paths.ts';
@@ -11,6 +11,7 @@ import type { Language } from '../sdk/lab.ts';
 import { LabModule } from '../submission/go/own-lab/lab-module.ts';
 import type { LoadedSubmission } from '../submission/loaded-submission.ts';
 import { type SourcePatch, writePatched } from '../submission/source-patch.ts';
+import { usualPlaces } from '../submission/typescript/locate.ts';
 import { TypeScriptSubmission } from '../submission/typescript/typescript-submission.ts';
 import type { LabEntry } from '../testkit/lab-test/lab-entry.ts';
 import type { LabTest } from '../testkit/lab-test/lab-test.ts';
@@ -64,7 +65,9 @@ export async function* checkOwnLab(lab: CheckedLab, options: CheckOptions, isOnl
   async function play(code: 'solution' | 'stubs', tests: readonly LabTest[], how: Play): Promise<FinishedRun[]> {
     const { id, seeds = options.seeds, patches = [], rules = {} } = how;
     const entries = [...new Set(tests.map(({ entry }) => entry))];
-    const submission = await load(join(lab.folder, code), lab.language, entries, patches);
+    const submission = await (code === 'stubs' && entries.some(({ companions }) => companions)
+      ? loadStubsAboveSolution(lab, entries)
+      : load(join(lab.folder, code), lab.language, entries, patches));
     const plannedRuns = withSeeds(tests, { course, seed: 1, seeds }).map((each) =>
       how.rehearsesChecker && each.seed === 1 ? { ...each, variation: { rehearsesChecker: true } } : each,
     );
@@ -115,10 +118,27 @@ function load(
 ): Promise<LoadedSubmission> {
   if (language === 'typescript') return new TypeScriptSubmission(folder, {}).load(entries, { patches });
   if (patches.length === 0) return new LabModule(folder).load(entries);
-  const copy = realPath(temporaryFolder('labs-bug-'));
-  cpSync(folder, copy, { recursive: true, dereference: true });
+  const copy = copyOf(folder);
   writePatched(copy, patches);
   return new LabModule(copy).load(entries);
+}
+
+/** The code of a student who has solved the earlier labs, and has not begun this one. */
+function loadStubsAboveSolution(
+  { name, language, folder }: CheckedLab,
+  entries: LabEntry[],
+): Promise<LoadedSubmission> {
+  const copy = copyOf(join(folder, 'solution'));
+  const own = language === 'go' ? [name] : usualPlaces(name);
+  for (const path of own) rmSync(join(copy, path), { recursive: true, force: true });
+  cpSync(join(folder, 'stubs'), copy, { recursive: true, dereference: true });
+  return load(copy, language, entries, []);
+}
+
+function copyOf(folder: string): string {
+  const copy = realPath(temporaryFolder('labs-check-'));
+  cpSync(folder, copy, { recursive: true, dereference: true });
+  return copy;
 }
 
 function firstOfEachTest(runs: readonly FinishedRun[], verdicts: readonly Verdict[]): FinishedRun[] {

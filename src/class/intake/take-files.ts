@@ -7,7 +7,7 @@ import { realPath } from '../../base/paths.ts';
 import type { Sandbox } from '../../sandbox/sandbox.ts';
 import { signsFor } from '../../submission/find-submission.ts';
 import type { Sign } from '../../submission/submission.ts';
-import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
+import { type LabEntry, withFoundations } from '../../testkit/lab-test/lab-entry.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
 import { archiveEnding } from './archive/extract-archive.ts';
 import type { FoundSubmission, Upload } from './found-submission.ts';
@@ -106,11 +106,6 @@ export async function takeFiles(
   } finally {
     rmSync(joined, { recursive: true, force: true });
   }
-}
-
-/** The names of a lab, and of those whose code is built with it. */
-function withFoundations({ name, companions = [], observesRaft }: LabEntry): string[] {
-  return [name, ...companions.flatMap(withFoundations), ...(observesRaft ? ['raft'] : [])];
 }
 
 /** The path of a submission. Several uploads, or a single file, are copied into a folder under their own names. */

@@ -56,7 +56,7 @@ async function layerOf(
 ): Promise<string | undefined> {
   const { test, seed } = plannedRun;
   const reference = findReference('labs');
-  if (reference === undefined) return undefined;
+  if (reference === undefined || test.entry.lacksReference) return undefined;
   if (submission.language !== 'TypeScript' || submission.folder.startsWith(reference)) return undefined;
   const outcomeWith = async (replaced: LabEntry): Promise<'passes' | 'fails alike' | 'unclear'> => {
     const substitutes = new Map([[replaced, reference]]);

@@ -8,15 +8,16 @@ import { folderTree } from '../../submission/folder-tree.ts';
 import { folderFor, languagesOf } from '../../submission/languages.ts';
 import { orNothing } from '../../submission/or-nothing.ts';
 import { stubDigest } from '../../submission/typescript/locate.ts';
-import type { DeclaredScenario } from '../../testkit/lab-test/user-scenario.ts';
+import type { DeclaredLab, DeclaredScenario } from '../../testkit/lab-test/user-scenario.ts';
 import type { ScenarioOrigins } from '../options.ts';
 import { hides, homeOf, refuseImports } from './add-scenarios.ts';
+import { foundationsOf } from './foundations-of.ts';
 import { loadScenarioFiles } from './load-files.ts';
 import { confinementOf, liesIn, liesInAny } from './origins.ts';
 import { readSolvedMark, solvedDigests } from './solved-mark.ts';
 
 /** The entries of a lab's folder that neither students nor autograders get. */
-const STAFF_ONLY = ['solution', 'bugs.json', 'go/solution', 'go/bugs.json'];
+export const STAFF_ONLY = ['solution', 'bugs.json', 'go/solution', 'go/bugs.json'];
 
 /**
  * The `lab.ts` of each lab that a config names, followed by its `hidden.ts`. A lab has the rights of a scenario of that config.
@@ -29,6 +30,8 @@ export function loadLabs(
   origins: ScenarioOrigins,
   showFrom: string = homeOf(config),
 ): LoadedScenarios[] {
+  const earlier: DeclaredLab[] = [];
+  const ofStaff = config.labs.flatMap((named) => STAFF_ONLY.map((name) => resolve(homeOf(config), named, name)));
   return config.labs.flatMap((named) => {
     const labFolder = resolve(homeOf(config), named);
     const [main, hidden] = [join(labFolder, 'lab.ts'), join(labFolder, 'hidden.ts')];
@@ -57,13 +60,15 @@ export function loadLabs(
     const stubs = codeFolders.flatMap((folder) => stubsIn(join(folder, 'stubs')));
     const lab = first?.lab && {
       ...first.lab,
+      ...foundationsOf(first.lab, first.script, config.path === undefined ? undefined : earlier),
       stubs: Object.fromEntries(stubs.map(({ way, digest }) => [way, digest])),
     };
+    if (lab) earlier.push(lab);
     return files.map((file) => {
       if (lab === undefined || !file.inputs.includes(realPath(main)))
         throw refusal('bad-lab', `${shownPath(file.path)} does not ${lab ? 'import ./lab.ts' : 'call defineLab()'}`);
       refuseImports(file, [...origins.submissions, ...(isOwn ? [] : (origins.own ?? []))]);
-      const secret = file.inputs.find((input) => STAFF_ONLY.some((name) => liesIn(join(labFolder, name), input)));
+      const secret = file.inputs.find((input) => ofStaff.some((place) => liesIn(place, input)));
       if (secret !== undefined)
         throw refusal('bad-lab', `${shownPath(file.path)} imports ${shownPath(secret)}, which only the staff have`);
       const isPublic = ({ name }: DeclaredScenario) => first?.scenarios.some((each) => each.name === name);

@@ -2,6 +2,7 @@ import { known } from '../../base/assert.ts';
 import { groupsOf } from '../../base/group-by.ts';
 import { Contract, type Rule } from '../../contract/contract.ts';
 import { NETWORK } from '../../contract/network.ts';
+import { RAFT } from '../../contract/raft.ts';
 import type { LabRecord } from '../../labs/lab-record.ts';
 import type { LabRule } from '../../sdk/lab.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
@@ -46,15 +47,25 @@ export function labRecordsIn(files: readonly ScenarioFile[]): LabRecord[] {
   return groupsOf(files, ({ lab }) => lab?.name).flatMap((own) => (own[0].lab ? labRecord(own[0].lab, own) : []));
 }
 
-export function entryOf({ name, languages = ['typescript'], nodes, clerk, stubs }: DeclaredLab): LabEntry {
+export function entryOf({
+  name,
+  languages = ['typescript'],
+  buildsOn = [],
+  nodes,
+  clerk,
+  stubs,
+}: DeclaredLab): LabEntry {
   const makers = groupsOf([...Object.values(nodes), ...(clerk ? [clerk] : [])], ({ make }) => make).map(
     (programs) => [programs[0].make, [...new Set(programs.flatMap(({ methods = [] }) => methods))]] as const,
   );
+  const makersOnRaft = Object.values(nodes).flatMap(({ make, runsRaft }) => (runsRaft ? make : []));
   return {
     name,
     exports: makers.map(([make]) => make),
     languages,
     makers: Object.fromEntries(makers),
+    ...(makersOnRaft.length > 0 && { makersOnRaft, observesRaft: true }),
+    ...(buildsOn.length > 0 && { companions: buildsOn.map((each) => ({ name: each, exports: [], programs: {} })) }),
     // Each node is a process, which nobody asks to stop.
     testerYear: 2026,
     programs: { [PROGRAM]: { module: 'lab-node', factory: 'labNodeProgram' } },
@@ -65,7 +76,8 @@ export function entryOf({ name, languages = ['typescript'], nodes, clerk, stubs 
 }
 
 function contractOf(lab: DeclaredLab): Contract {
-  const contract = new Contract(lab.name, lab.title, [NETWORK]);
+  const isOnRaft = Object.values(lab.nodes).some(({ runsRaft }) => runsRaft);
+  const contract = new Contract(lab.name, lab.title, isOnRaft ? [NETWORK, RAFT] : [NETWORK]);
   const all: NonNullable<DeclaredLab['rules']> = { ...RULES, ...modelRules(lab), ...lab.rules };
   for (const [id, { sentence, kind = 'safety', isMinor, hint }] of Object.entries(all)) {
     const facts = { ...(isMinor && { isMinor }), ...(hint !== undefined && { hint }) };

@@ -13,6 +13,7 @@ import { setupOf } from '../verbs/setup.ts';
 import { randomVerbs } from '../verbs/simulation-verbs.ts';
 import { OwnCluster } from './cluster.ts';
 import { LabCode } from './lab-code.ts';
+import { leaderVerb } from './leader-verb.ts';
 import { ruleOf } from './record.ts';
 import { Workload } from './workload.ts';
 import { workloadVerbs } from './workload-verbs.ts';
@@ -102,6 +103,7 @@ export function setupAround(driver: Driver, workload: Workload): Setup {
       verbs: () => driver.strict('the cluster', verbs),
       exclusively,
     }),
+    leader: leaderVerb(setup.context, cluster.raftGroups),
     nodes: driver.strict('nodes', Object.fromEntries(nodes)),
     clerk: driver.action(() => {
       if (!lab.clerk) throw new Mistake('the lab has no clerk', "add the key 'clerk' to its definition");

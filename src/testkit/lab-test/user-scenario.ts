@@ -37,7 +37,9 @@ export interface DeclaredLab {
   name: string;
   title: string;
   languages?: readonly Language[];
-  nodes: Readonly<Record<string, { make: string; methods?: readonly string[]; count: number }>>;
+  /** Once the lab is loaded, this has all labs below it, and not only those that it names. */
+  buildsOn?: readonly string[];
+  nodes: Readonly<Record<string, { make: string; methods?: readonly string[]; count: number; runsRaft?: boolean }>>;
   clerk?: { make: string; methods?: readonly string[] };
   model?: {
     initial?: unknown;

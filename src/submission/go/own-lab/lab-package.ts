@@ -2,13 +2,14 @@ import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { LabsError } from '../../../base/errors.ts';
 import { shownPath } from '../../../base/paths.ts';
-import type { LabEntry } from '../../../testkit/lab-test/lab-entry.ts';
+import { type LabEntry, withFoundations } from '../../../testkit/lab-test/lab-entry.ts';
+import { entryCalled } from '../../lab-entries.ts';
 import { requireLanguage } from '../../languages.ts';
 import type { LabBundle } from '../../loaded-submission.ts';
 import type { LoadOptions, Stub } from '../../submission.ts';
 import { stubDigest } from '../../typescript/locate.ts';
 import { GoStackMap } from '../go-stack-map.ts';
-import type { GoModule, OwnLabTarget } from '../go-target.ts';
+import { containsLab, findLabTree, type GoModule, type OwnLabTarget } from '../go-target.ts';
 import { loadGo } from '../load-go.ts';
 import { goFiles } from '../source-files.ts';
 
@@ -18,7 +19,7 @@ export async function labPackageBundle(
   lab: LabEntry,
   { showFrom = process.cwd(), sandbox, onWait, ...form }: LoadOptions,
 ): Promise<LabBundle> {
-  const { name, makers } = lab;
+  const { name, makers, makersOnRaft } = lab;
   requireLanguage(lab, 'go');
   if (makers === undefined || filesOf(root, name).length === 0) {
     throw new LabsError('no-entry', `there is no Go package ${shownPath(join(root, name))} for the lab '${name}'`, {
@@ -32,9 +33,23 @@ export async function labPackageBundle(
     ...(localModules && { localModules }),
     main: name,
     makers,
+    ...(makersOnRaft && { makersOnRaft }),
+    ...labsBelow(root, lab),
   };
   const built = await loadGo(target, name, sandbox, onWait, form);
   return { ...built, readMap: () => new GoStackMap(root, showFrom, built.inputs) };
+}
+
+/** @throws LabsError if the lab runs the submission's Raft, and there is none. Any other lab below it may be absent. */
+function labsBelow(root: string, lab: LabEntry): Pick<OwnLabTarget, 'below'> {
+  const ours = withFoundations(lab).filter(entryCalled);
+  const labTree = ours.length === 0 ? undefined : findLabTree(root);
+  const labs = labTree?.root === root ? ours.filter((name) => containsLab(labTree, name)) : [];
+  if (lab.makersOnRaft && !labs.includes('raft')) {
+    const message = `the lab '${lab.name}' runs on your Raft, but there is no package raft or raft1 beside ${shownPath(join(root, lab.name))}`;
+    throw new LabsError('no-entry', message, { hint: 'keep the package of this lab in the module that has your Raft' });
+  }
+  return labTree && labs.length > 0 ? { below: { labTree, labs } } : {};
 }
 
 export function hasLabPackage(root: string, { name, makers }: LabEntry): boolean {

@@ -33,25 +33,39 @@ export function lackingMakers(target: OwnLabTarget, output: string): LabsError |
   });
 }
 
-function linesOf({ main, makers }: OwnLabTarget): Line[] {
+function linesOf({ main, makers, makersOnRaft, below }: OwnLabTarget): Line[] {
+  const disks =
+    below?.labTree.raft === 'raft1' ? { folder: 'tester1', name: 'tester' } : { folder: 'raft', name: 'raft' };
   const ofMakers = Object.entries(makers).flatMap(([make, methods]): Line[] => {
     const name = exported(make);
-    const needs = `the lab needs a function ${name} that takes a lab.Env and returns a pointer`;
+    const isOnRaft = makersOnRaft?.includes(make);
+    const takes = isOnRaft ? `a lab.Env and a *${disks.name}.Persister,` : 'a lab.Env';
+    const needs = `the lab needs a function ${name} that takes ${takes} and returns a pointer`;
     return [
-      [`\tmakers["${make}"] = func(env lab.Env) interface{} {`],
-      [`\t\tmade := solution.${name}(env)`, needs],
+      [`\tmakers["${make}"] = func(env lab.Env, n *node.Node, config node.Config) (interface{}, raftServer) {`],
+      [
+        `\t\tmade := solution.${name}(env${isOnRaft ? ', disks.LabsPersister(n, config.State, config.Snapshot)' : ''})`,
+        needs,
+      ],
       ['\t\tif false {'],
       ...methods.map(exported).map((method): Line => {
         return [`\t\t\t_ = made.${method}`, `the lab needs the method ${method} of what ${name} returns`];
       }),
       ['\t\t}'],
-      ['\t\treturn made'],
+      isOnRaft
+        ? [
+            '\t\treturn made, made.Raft()',
+            `the lab needs the method Raft of what ${name} returns, which gives its Raft server`,
+          ]
+        : ['\t\treturn made, nil'],
       ['\t}'],
     ];
   });
   return [
     ['package main'],
     ['import "MODULE/lab"'],
+    ['import "MODULE/labsnode"'],
+    [makersOnRaft ? `import disks "MODULE/${disks.folder}"` : ''],
     [`import solution "MODULE/${main}"`],
     ['func init() {'],
     ...ofMakers,
