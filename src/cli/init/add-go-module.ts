@@ -1,12 +1,20 @@
-import { cpSync, existsSync, readFileSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { packagePath } from '../../base/package-path.ts';
 import { shownPath } from '../../base/paths.ts';
+import type { LabTree } from '../../submission/go/go-target.ts';
 
-/** Adds the package `lab` to a module, for editors and `go vet`. */
-export function addGoDeclarations(module: string): void {
+/** Adds the package `lab` to a module, for editors and `go vet`. @param labTree MIT's handout, whose Raft takes our peers. */
+export function addGoDeclarations(module: string, labTree?: LabTree): void {
   cpSync(packagePath('templates', 'lab-go', 'lab'), join(module, 'lab'), { recursive: true });
+  const name = labTree && moduleNameIn(labTree.moduleFolder);
+  if (name === undefined) return;
+  const path = join(module, 'lab', 'lab.go');
+  const text = readFileSync(path, 'utf8')
+    .replace(/^package lab\n/m, `$&\nimport "${name}/labrpc"\n`)
+    .replace(/^type Peer struct\{\}\n\n((?:\/\/.*\n)+)func \(p \*Peer\) Call.*/m, '//\n$1type Peer = labrpc.ClientEnd');
+  writeFileSync(path, text);
 }
 
 /** @throws LabsError unless these stubs are a module, with the name of the one that the workspace may have already. */

@@ -1,6 +1,6 @@
 import { basename, resolve } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
-import { shownPath } from '../../base/paths.ts';
+import { isOutside, realPath, shownPath } from '../../base/paths.ts';
 import { type LoadedConfig, type LoadedScenarios, usualParts } from '../../config/load-config.ts';
 import { testsOf } from '../../labs/courses/course.ts';
 import { openConfig } from '../../plan/open-config.ts';
@@ -14,10 +14,15 @@ import { tryLocally } from '../grade/try-locally.ts';
  * Checks a lab under the staff's config, and returns its files of tests that students get.
  *
  * @param folder the real path of the lab.
+ * @param workspace the student's folder, whose config says nothing about the lab.
  * @throws LabsError if that config hides a test of `lab.ts`, or if the solution does not pass.
  */
-export async function checkBeforeHandout(folder: string, configPath: string | undefined): Promise<LoadedScenarios[]> {
-  const config = withStaffScenarios(configOf(folder, configPath));
+export async function checkBeforeHandout(
+  folder: string,
+  configPath: string | undefined,
+  workspace?: string,
+): Promise<LoadedScenarios[]> {
+  const config = withStaffScenarios(configOf(folder, configPath, workspace));
   const { scenarioFiles = [], course } = config;
   const own = scenarioFiles.filter(({ labFolder }) => labFolder === folder);
   const given = own.slice(0, 1);
@@ -32,9 +37,10 @@ export async function checkBeforeHandout(folder: string, configPath: string | un
 }
 
 /** Without a config that names the lab, it has the usual settings. */
-function configOf(folder: string, path: string | undefined): LoadedConfig {
+function configOf(folder: string, path: string | undefined, workspace: string | undefined): LoadedConfig {
   const hasLab = ({ scenarioFiles = [] }: LoadedConfig) => scenarioFiles.some(({ labFolder }) => labFolder === folder);
-  for (const cwd of path === undefined ? [process.cwd(), folder] : [process.cwd()]) {
+  const isOfStaff = (place: string) => workspace === undefined || isOutside(workspace, realPath(place));
+  for (const cwd of path === undefined ? [process.cwd(), folder].filter(isOfStaff) : [process.cwd()]) {
     const config = openConfig({ cwd, path, skipsOurs: true });
     if (hasLab(config)) return config;
   }

@@ -14,7 +14,7 @@ interface Options {
   config?: string;
 }
 
-const OTHER_KINDS = ['course', 'vscode', 'ci', 'exampleClass'];
+const OTHER_KINDS = ['vscode', 'ci', 'exampleClass'];
 
 /** `labs init DIR` */
 export function initCommand(): Command {
@@ -41,10 +41,13 @@ export function initCommand(): Command {
       new Option(
         '--example-lab',
         'for staff: create a lab with its tests and solution, to start your own from',
-      ).conflicts([...OTHER_KINDS, 'go', 'lab']),
+      ).conflicts([...OTHER_KINDS, 'course', 'go', 'lab']),
     )
     .addOption(
-      new Option('--lab <folder...>', 'for staff: create the students’ workspace for your labs').conflicts(OTHER_KINDS),
+      new Option(
+        '--lab <folder...>',
+        'add a lecturer’s labs to a new or existing workspace, or renew their tests',
+      ).conflicts(OTHER_KINDS),
     )
     .option('--config <file>', 'with --lab: your config, if it is not the nearest one');
   noteIdleOptions<Options>(command, ({ vscode = false, ci, lab }) => ({
@@ -76,6 +79,10 @@ async function write(
   if (exampleClass) return (await import('./write-examples.ts')).writeExampleClass(folder);
   if (exampleLab) return (await import('./write-examples.ts')).writeExampleLab(folder);
   if (lab)
-    return (await import('./write-lab-workspace.ts')).writeLabWorkspace(folder, lab, { configPath: config, isGo: go });
+    return (await import('./write-lab-workspace.ts')).writeLabWorkspace(folder, lab, {
+      configPath: config,
+      isGo: go,
+      course,
+    });
   return (await import('./run-init.ts')).runInit(folder, { isGo: go === true, course });
 }

@@ -1,5 +1,6 @@
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
 import { filesBelow } from '../../base/files-below.ts';
 import { packagePath } from '../../base/package-path.ts';
@@ -19,7 +20,7 @@ const EXAMPLE = 'example.scenario.ts';
 
 export interface InitOptions {
   /** Write the workspace in Go? */
-  isGo?: boolean;
+  isGo?: boolean | undefined;
   /** The year whose labs the student does. */
   course?: string | undefined;
 }
@@ -30,27 +31,13 @@ export interface InitOptions {
  * @returns a text that tells the user the next steps.
  * @throws LabsError when the folder has code already, because nothing is ever overwritten.
  */
-export function runInit(folder: string, { isGo = false, course: year }: InitOptions = {}): string {
-  const course = findCourse(year ?? UNNAMED_COURSE);
-  if (electionPart(course) === '') {
-    throw new LabsError('bad-option', `${course.name} needs no workspace, and labs init has none for it`, {
-      hint: 'write your program as the first challenge describes, and run `labs test` in its folder',
-    });
-  }
-  const layout = isGo ? GO_LAYOUTS.get(course.id) : undefined;
-  if (isGo && layout === undefined) throw handoutIsThere(course);
+export function runInit(folder: string, options: InitOptions = {}): string {
+  const { isGo = false, course: year } = options;
+  const course = courseToWrite(options);
   requireRoom(folder);
-  const draft = temporaryFolder('labs-init-');
-  copyTemplate(isGo ? 'go' : 'workspace', draft);
-  if (layout !== undefined) layout.complete(draft);
-  else {
-    fitCourse(draft, course);
-    writeInstructions(draft, course);
-    writeTestFile(draft, course);
-    addSdk(draft);
-    addTool(draft);
-  }
-  cpSync(packagePath('templates', EXAMPLE), join(draft, EXAMPLE));
+  const draft = draftWorkspace(course, isGo);
+  if (!isGo) addTool(draft);
+  const layout = isGo ? GO_LAYOUTS.get(course.id) : undefined;
   const kept = placeWorkspace(draft, folder);
   const [contents, stub] = layout
     ? ['a package for every lab', layout.first]
@@ -74,6 +61,33 @@ export function runInit(folder: string, { isGo = false, course: year }: InitOpti
         ]
       : []),
   ].join('\n')}`;
+}
+
+/** @throws LabsError if there is no workspace for that year in that language. */
+export function courseToWrite({ isGo, course: year }: InitOptions): Course {
+  const course = findCourse(year ?? UNNAMED_COURSE);
+  if (electionPart(course) === '') {
+    throw new LabsError('bad-option', `${course.name} needs no workspace, and labs init has none for it`, {
+      hint: 'write your program as the first challenge describes, and run `labs test` in its folder',
+    });
+  }
+  if (isGo && !GO_LAYOUTS.has(course.id)) throw handoutIsThere(course);
+  return course;
+}
+
+/** Writes a year's workspace, without the copy of `labs`, into a temporary folder. */
+export function draftWorkspace(course: Course, isGo: boolean): string {
+  const draft = temporaryFolder('labs-init-');
+  copyTemplate(isGo ? 'go' : 'workspace', draft);
+  if (isGo) known(GO_LAYOUTS.get(course.id), 'layout for Go').complete(draft);
+  else {
+    fitCourse(draft, course);
+    writeInstructions(draft, course);
+    writeTestFile(draft, course);
+    addSdk(draft);
+  }
+  cpSync(packagePath('templates', EXAMPLE), join(draft, EXAMPLE));
+  return draft;
 }
 
 function handoutIsThere(course: Course): LabsError {

@@ -1,8 +1,8 @@
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { packagePath } from '../../base/package-path.ts';
-import type { Course } from '../../labs/courses/course.ts';
-import { LABS } from '../../labs/registry.ts';
+import type { Course, Part } from '../../labs/courses/course.ts';
+import { LABS, PARTS } from '../../labs/registry.ts';
 import { packTool } from '../pack-tool.ts';
 
 /** Modules of the SDK that are copied into a workspace, so that an editor can check the code without any installation. */
@@ -25,9 +25,9 @@ export function copyTemplate(name: string, folder: string): void {
  * Adds a copy of this `labs`, on which the workspace's package.json depends. An address would not do: a runner of GitHub
  * reaches neither a clone on this disk nor a private repository, and the package is in no registry.
  */
-export function addTool(folder: string, { isForClass = false } = {}): void {
+export function addTool(folder: string, leftOut: Parameters<typeof packTool>[0] = {}): void {
   mkdirSync(join(folder, '.labs'));
-  writeFileSync(join(folder, '.labs', 'labs.tgz'), packTool({ isForClass }));
+  writeFileSync(join(folder, '.labs', 'labs.tgz'), packTool(leftOut));
 }
 
 /** With its code and a package.json, the folder of the types is also the package `labs`, which the student's own tests import. */
@@ -52,8 +52,23 @@ export function addSdk(folder: string): void {
 /** Adds the types for a lecturer's labs. With them, `labs/pb` has the types that `pb/lab.ts` exports. */
 export function addLabTypes(folder: string): void {
   addSdk(folder);
-  const settings = readFileSync(packagePath('templates', 'workspace', 'tsconfig.json'), 'utf8');
-  writeFileSync(join(folder, 'tsconfig.json'), settings.replace('"./types/labs/*"', '$&, "./*/lab.ts"'));
+  cpSync(packagePath('templates', 'workspace', 'tsconfig.json'), join(folder, 'tsconfig.json'));
+  findLabTypes(folder);
+}
+
+/** Extends the paths in a workspace's tsconfig.json, if they are still ours. */
+export function findLabTypes(folder: string): void {
+  edit(join(folder, 'tsconfig.json'), (text) => text.replace('["./types/labs/*"]', '["./types/labs/*", "./*/lab.ts"]'));
+}
+
+/** A lab's copy of its stubs lacks the earlier labs that these import. */
+export function excludeStubs(workspace: string): void {
+  edit(join(workspace, 'tsconfig.json'), (text) => text.replace('"labs.test.ts"]', '"labs.test.ts", "*/stubs"]'));
+}
+
+function edit(path: string, change: (text: string) => string): void {
+  const text = existsSync(path) ? readFileSync(path, 'utf8') : undefined;
+  if (text !== undefined && change(text) !== text) writeFileSync(path, change(text));
 }
 
 const TEST_FILE_START = `// The labs' tests and your scenarios, for Vitest. Run \`npm install\` once, and then \`npx vitest\`.
@@ -67,10 +82,19 @@ const { testsOf, run } = await openLabs(import.meta.url);
 `;
 
 /** Writes the file with which Vitest runs the labs. Each part has a line, because editors find suites without running the file. */
-export function writeTestFile(workspace: string, { parts }: Course): void {
-  const escaped = (text: string): string => text.replaceAll(/['\\]/g, '\\$&');
-  const suites = parts.map(
-    ({ id, title }) => `describe('${id} ${escaped(title)}', () => test.for(testsOf('${id}'))('%s', run));\n`,
-  );
-  writeFileSync(join(workspace, 'labs.test.ts'), `${TEST_FILE_START}\n${suites.join('')}`);
+export function writeTestFile(workspace: string, { parts }: Pick<Course, 'parts'>): void {
+  writeFileSync(join(workspace, 'labs.test.ts'), `${TEST_FILE_START}\n${parts.map(suiteOf).join('')}`);
+}
+
+/** Adds the lines that this file lacks for a lecturer's parts, if the workspace still has it. */
+export function addSuites(workspace: string, { parts }: Course): void {
+  const own = parts.filter(({ name }) => !PARTS.some((ours) => ours.name === name));
+  edit(join(workspace, 'labs.test.ts'), (text) => {
+    const absent = own.filter(({ id }) => !new RegExp(`testsOf\\(['"]${id}['"]`).test(text));
+    return text.includes('openLabs(') ? text + absent.map(suiteOf).join('') : text;
+  });
+}
+
+function suiteOf({ id, title }: Part): string {
+  return `describe('${id} ${title.replaceAll(/['\\]/g, '\\$&')}', () => test.for(testsOf('${id}'))('%s', run));\n`;
 }
