@@ -140,3 +140,7 @@ export function describeValue(value: unknown): string {
 export function labels(history: History): (place: number) => string {
   return (place) => describeOperation(history[place]!);
 }
+
+export function isValue(value: unknown): value is Value {
+  return value === null || ['string', 'number', 'boolean'].includes(typeof value);
+}

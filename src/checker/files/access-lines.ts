@@ -1,4 +1,4 @@
-import type { Access, Operation, Value } from '../history.ts';
+import { type Access, isValue, type Operation, type Value } from '../history.ts';
 import { Unexpected } from './exact-json.ts';
 import { isMap } from './jepsen-values.ts';
 import { type JsonObject, type OtherMembers, parseInterval } from './json-lines.ts';
@@ -57,10 +57,6 @@ function parseAccess({ op, key, value, watch }: JsonObject): Access {
     return { op, key, value: value as Value | readonly Value[] | undefined, watch };
   }
   throw new Unexpected('"value" of the read: a value, or a list of values');
-}
-
-function isValue(value: unknown): value is Value {
-  return value === null || typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean';
 }
 
 function isKeyList(keys: unknown): keys is string[] {

@@ -13,23 +13,12 @@ import { checkedComplaint } from '../realms/load-script.ts';
 import { type Definition, expectOperation } from './definition.ts';
 import { expectForeseen, type MappedCall, mappedCall } from './model/mapped-call.ts';
 import { OnlyAppends } from './model/only-appends.ts';
+import type { Input, Outcome } from './model/step.ts';
 import { ruleOf } from './record.ts';
 
 /** A clerk that retries until it commits might never end. */
 const SEQUENCE_MAX = 200;
 const PAUSE_MAX_MS = 10_000;
-
-/** A call of a node's method. Its list of arguments is JSON. */
-export interface Input {
-  method: string;
-  args: string;
-}
-
-/** The state after an operation and the operation's result, as JSON. Any result will do if there is none. */
-export interface Outcome {
-  state: string;
-  result: string | undefined;
-}
 
 /** Takes the result of its last operation, and gives the next one, a pause in ms, or undefined at its end. */
 export type Sequence = (returned?: Returned, seen?: readonly Evidence[]) => Input | number | undefined;

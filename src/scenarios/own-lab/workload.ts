@@ -1,8 +1,9 @@
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Random } from '../../sdk/lab.ts';
 import type { OwnCluster, Waiting } from './cluster.ts';
-import { type Input, inputOf, type Sequence } from './lab-code.ts';
+import { inputOf, type Sequence } from './lab-code.ts';
 import { divergedReads } from './model/diverged-reads.ts';
+import type { Input } from './model/step.ts';
 import { ruleOf } from './record.ts';
 import { rulesWith } from './specified-rules.ts';
 

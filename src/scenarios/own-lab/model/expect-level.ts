@@ -1,5 +1,5 @@
 import { watched } from '../../../checker/check-linearizable.ts';
-import { type Access, describeOperation, describeValue, HistoryError } from '../../../checker/history.ts';
+import { type Access, describeOperation, describeValue, HistoryError, isValue } from '../../../checker/history.ts';
 import type { Level } from '../../../checker/level.ts';
 import { illegal, type Verdict } from '../../../checker/verdict.ts';
 import type { Rule } from '../../../contract/contract.ts';
@@ -7,7 +7,7 @@ import { Inconclusive, PropertyViolated } from '../../../testkit/lab-test/failur
 import { cut } from '../../../testkit/lab-test/observations/queries.ts';
 import { Mistake } from '../../mistake.ts';
 import { answerOf, named } from './expect-model.ts';
-import { isValue, type Transaction } from './transactions.ts';
+import type { Transaction } from './transactions.ts';
 
 /** People do not read more operations than this. */
 const WITNESSES_MAX = 8;

@@ -11,8 +11,9 @@ import { known } from '../../../base/assert.ts';
 import { uniqueBy } from '../../../base/group-by.ts';
 import { countModelStep, searchOrder, shortestIllegalPast } from '../../../checker/check-linearizable.ts';
 import type { DeclaredLab } from '../../../testkit/lab-test/user-scenario.ts';
-import type { Input, LabCode, Outcome } from '../lab-code.ts';
+import type { LabCode } from '../lab-code.ts';
 import { isSequence, keyAmong } from './key-among.ts';
+import type { Input, Outcome } from './step.ts';
 
 export type Call = Operation<Input, string>;
 type JsonModel = Model<string, Input, string>;

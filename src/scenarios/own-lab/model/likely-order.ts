@@ -2,7 +2,7 @@ import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
 import type { Clock } from '../../../testkit/lab-test/failure.ts';
-import type { Input } from '../lab-code.ts';
+import type { Input } from './step.ts';
 
 interface Attempt {
   input: Input;

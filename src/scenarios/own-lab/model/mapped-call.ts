@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Access } from '../../../checker/history.ts';
+import { isValue } from '../../../checker/history.ts';
 import { expectValue } from '../../expect-value.ts';
 import { Mistake } from '../../mistake.ts';
-import { isValue } from './transactions.ts';
 
 /** What a lab's `accesses` say of a call. The values of its reads come from the student, and may be anything. */
 export interface MappedCall {

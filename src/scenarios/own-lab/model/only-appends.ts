@@ -1,8 +1,8 @@
 import { showCall } from '../../../testkit/lab-test/observations/calls.ts';
 import { cut } from '../../../testkit/lab-test/observations/queries.ts';
 import { Mistake } from '../../mistake.ts';
-import type { Input, Outcome } from '../lab-code.ts';
 import { canonicalJson, isSequence } from './key-among.ts';
+import type { Input, Outcome } from './step.ts';
 
 /** The ways to describe what an operation does to the state, and what it returns. A put on the empty state also looks like an append. */
 interface Behaviour {

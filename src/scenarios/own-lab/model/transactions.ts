@@ -1,4 +1,4 @@
-import type { Access, Operation, Value } from '../../../checker/history.ts';
+import type { Access, Operation } from '../../../checker/history.ts';
 import type { LabCode } from '../lab-code.ts';
 import type { Call } from './history-checker.ts';
 
@@ -49,8 +49,4 @@ export function transactionsOf(calls: readonly Call[], code: Pick<LabCode, 'acce
   }
   for (const unfinished of open.values()) end(unfinished, 'aborted');
   return transactions.sort((a, b) => a.callAt - b.callAt);
-}
-
-export function isValue(value: unknown): value is Value {
-  return value === null || ['string', 'number', 'boolean'].includes(typeof value);
 }
