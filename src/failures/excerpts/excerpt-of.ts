@@ -157,15 +157,16 @@ export function sameCallAs(trace: Trace, execution: Execution): Execution[] {
   };
   const before = own.filter(({ position }) => position < execution.position).reverse();
   const after = own.filter(({ position }) => position > execution.position);
+  const inStep = whileMoving(before, -1);
+  const { stmt: first } = inStep.at(-1) ?? execution;
   // The way to a statement may have begun before an RPC. Only a goroutine's number tells which call that was.
-  const onTheWay = around.flatMap((stmt) =>
-    blockOf(stmt).filter(({ at }) => at <= stmt.at && at !== execution.stmt.at),
-  );
+  // If the compiler has left no trace of a later statement, its last execution belongs to another call.
+  const onTheWay = around.flatMap((stmt) => blockOf(stmt).filter(({ at }) => at <= stmt.at && at < first.at));
   const earlier = (trace.goroutineAt(execution) === undefined ? [] : onTheWay)
     .filter((stmt) => !isInOtherLoop(stmt) && stmt.kind !== 'case')
     .flatMap((stmt) => trace.lastBefore(execution, [stmt], { isOwn: true }) ?? [])
     .filter((each) => trace.goroutineAt(each) === trace.goroutineAt(execution));
-  return [...whileMoving(before, -1), ...whileMoving(after, 1), ...earlier];
+  return [...inStep, ...whileMoving(after, 1), ...earlier];
 }
 
 function outcomeOf(trace: Trace, execution: Execution, isExact: boolean): string | undefined {
