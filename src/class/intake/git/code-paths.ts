@@ -9,7 +9,15 @@ import { asSettings } from '../../../submission/typescript/read-settings.ts';
 import { archiveEnding } from '../archive/extract-archive.ts';
 import { placesIn, withoutHandedOutStubs } from '../code-root.ts';
 import { gradedFiles, type HandoutLayout } from '../student-files.ts';
-import { allowsBareImports, composesNames, foldedName, namesIn, stemOf } from './mentioned-names.ts';
+import {
+  allowsBareImports,
+  composesNames,
+  computesImports,
+  foldedName,
+  namesIn,
+  stemOf,
+  withoutSdkAlias,
+} from './mentioned-names.ts';
 
 type Files = ReadonlyMap<string, Buffer>;
 
@@ -57,10 +65,12 @@ export class CodePaths {
     const paths = [...this.#files.keys()];
     const textOf = (path: string) => String(essenceOf(path, files.get(path)));
     const sources = paths.filter((path) => OF_GO.test(path) || SCRIPT.test(path));
-    const settings = paths.filter((path) => SETTINGS.test(path)).map(textOf);
+    const settings = paths.filter((path) => SETTINGS.test(path)).map((path) => withoutSdkAlias(textOf(path)));
     this.#hasSources = sources.length > 0;
     this.#hasTypeScript = sources.some((path) => path.endsWith('ts'));
-    this.#starts = grading && !this.#layout && !settings.some(composesNames) ? startsOf(grading, sources) : undefined;
+    const hidesNames =
+      settings.some(composesNames) || sources.some((path) => SCRIPT.test(path) && computesImports(textOf(path)));
+    this.#starts = grading && !this.#layout && !hidesNames ? startsOf(grading, sources) : undefined;
     this.#embedded = sources
       .flatMap((path) => textOf(path).match(/(?<=\/\/go:embed[ \t]).*/g) ?? [])
       .flatMap((line) => line.match(/[^\s"`]+/g) ?? [])

@@ -2,9 +2,12 @@
 
 import { posix } from 'node:path';
 
-const PATH_CHARS_MAX = 400;
-/** Nothing runs because of these: imports of types, and the SDK's alias, which the bundler ignores. */
-const IDLE = /^import type \{[\w\s,]{0,2000}\} from ['"][^'"\n]*['"]|"labs\/\*"\s*:\s*\[[^\]]{0,400}\]/gm;
+/** Nothing runs because of an import of types. */
+const TYPE_IMPORT = /^import type \{[\w\s,]{0,2000}\} from (['"])[\w./@-]*\1/gm;
+/** The bundler ignores the SDK's alias in a file of settings. */
+const SDK_ALIAS = /"labs\/\*"\s*:\s*\[[^\]]{0,400}\]/g;
+/** A call whose path is no plain string. The bundler takes every file that may fit it. */
+const COMPUTED_IMPORT = /\b(?:require|import)\s*(?:\/[/*]|\((?!\s*(['"])[^'"\n]{0,400}\1\s*\)))/;
 const ESCAPE = /\\(?:x(\w\w)|u\{(\w{1,8})\}|u(\w{4})|([0-7]{1,3})|\r?\n|(.))/g;
 /** With these settings, an import may be a bare name. */
 const ALIASES = /"(?:baseUrl|extends|workspaces)"|"(?:paths|imports|browser)"\s*:\s*\{\s*[^\s}]/;
@@ -13,17 +16,24 @@ const PATTERN = /"[^"]{0,400}\*[^"]{0,400}"\s*:\s*(?:"[^"]*"|\[[^\]]*\]|\{[^}]*\
 /** The names in the paths that a text has in quotes, also without their extensions. */
 export function namesIn(text: string, hasBareImports: boolean): string[] {
   return text
-    .replaceAll(IDLE, '')
+    .replaceAll(TYPE_IMPORT, '')
     .split(/['"`]/)
-    .filter(({ length }) => length <= PATH_CHARS_MAX)
     .map(unescaped)
     .filter((piece) => !piece.startsWith('labs/') && (hasBareImports || /[./]/.test(piece)))
     .flatMap((piece) => piece.split(/[/?#]/))
     .flatMap((name) => [foldedName(name), stemOf(name)]);
 }
 
+export function withoutSdkAlias(settings: string): string {
+  return settings.replaceAll(SDK_ALIAS, '');
+}
+
+export function computesImports(script: string): boolean {
+  return COMPUTED_IMPORT.test(script);
+}
+
 export function allowsBareImports(settings: string): boolean {
-  return ALIASES.test(settings.replaceAll(IDLE, ''));
+  return ALIASES.test(settings);
 }
 
 /** True if an alias builds a file's name from pieces, as `"#*": "./my-*.ts"` does. */

@@ -286,6 +286,9 @@ test.each<[keyof typeof GRADINGS, string, boolean, string?]>([
 
 test.each([
   ['a comment before its name', { 'raft.ts': "import /* a */ './\\u{73}teps.ts';" }],
+  ['comments that look like settings', { 'raft.ts': '// "labs/*": [\nimport "./steps.ts";\n// ]' }],
+  ['a padded path', { 'raft.ts': `import '${'./'.repeat(300)}steps.ts';` }],
+  ['a computed path', { 'raft.ts': "const end = 'eps'; require('./st' + end + '.ts');" }],
   ['an alias', { 'raft.ts': "import '#a';", 'package.json': '{ "imports": { "#a": "./steps.ts" } }' }],
   ['an alias of a piece', { 'raft.ts': "import '#eps';", 'package.json': '{ "imports": { "#*": "./st*.ts" } }' }],
 ])('a script that is imported with %s is code', async (_, code) => {
