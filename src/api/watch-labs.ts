@@ -57,8 +57,10 @@ export function watchLabs(): { name: string } {
 
 /** Settles what `--changed` means: all tests after a change of a source, or if Git cannot tell what has changed. */
 function chooseByChanges(config: Vitest['config']): void {
-  if (!config.changed || config.related || (config.experimental?.vcsProvider ?? 'git') !== 'git') return;
-  const paths = changedPaths(config.root, config.changed);
+  if (!config.changed || config.related) return;
+  // Other sources of changes, such as `--since-last-run`, may know only the files that tests import.
+  const usesGit = (config.experimental?.vcsProvider ?? 'git') === 'git';
+  const paths = usesGit ? changedPaths(config.root, config.changed) : undefined;
   if (paths === undefined || paths.some(mayBeBuilt)) config.changed = false;
   else config.related = paths;
 }

@@ -223,14 +223,13 @@ export function isFromOutside(end: string): boolean {
 }
 
 function nodeArguments(main: string, { memoryMb }: ChildLimits): string[] {
-  const isStable = process.allowedNodeEnvironmentFlags.has('--permission');
   return [
     ...SHORT_LIVED_CODE,
     `--max-old-space-size=${memoryMb}`,
     '--no-warnings',
     // For code that escapes from its context: the functions of Node's own realm do not turn text into code either.
     '--disallow-code-generation-from-strings',
-    isStable ? '--permission' : '--experimental-permission',
+    '--permission',
     `--allow-fs-read=${main}`,
     main,
   ];

@@ -125,12 +125,14 @@ test.each([
   '382a837b',
   '96e7d113',
   '2ed78fb8',
-])('the commands, options and choices of %s are still there', (version) => {
+])('the commands, options and choices of %s are still there, or the changelog has the upgrade step', (version) => {
   const lines = readFileSync(join(folderAt(version), 'surface.txt'), 'utf8').match(/^labs .*/gm) ?? [];
   expect(lines.length).toBeGreaterThan(250);
   const program = makeProgram();
   expect(lines.filter((line) => !accepts(program, line.split(' ').slice(1)))).toEqual([]);
 });
+
+const CHANGELOG = readFileSync(packagePath('CHANGELOG.md'), 'utf8');
 
 /** @param words a line of `surface.txt`, such as `ci --hints <level> {off,rule,scenario}`. */
 function accepts(command: Command, [word = '', ...rest]: readonly string[]): boolean {
@@ -144,10 +146,12 @@ function accepts(command: Command, [word = '', ...rest]: readonly string[]): boo
   const flags = [word, ...rest].filter((each) => /^-[\w-]+,?$/.test(each)).map((flag) => flag.replace(',', ''));
   const choices = /\{(.*)\}/.exec(rest.join(' '))?.[1]?.split(',') ?? [];
   const options = [...command.options, ...command.createHelp().visibleOptions(command)];
-  return flags.every((flag) =>
-    options.some(
-      ({ short, long, argChoices = choices }) =>
-        [short, long].includes(flag) && choices.every((choice) => argChoices.includes(choice)),
-    ),
-  );
+  return flags
+    .filter((flag) => !CHANGELOG.includes(`| \`${flag}\` is gone. | Write \``))
+    .every((flag) =>
+      options.some(
+        ({ short, long, argChoices = choices }) =>
+          [short, long].includes(flag) && choices.every((choice) => argChoices.includes(choice)),
+      ),
+    );
 }

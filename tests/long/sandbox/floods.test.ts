@@ -10,6 +10,9 @@ const ATTACKS: Attacks = {
   'buffers, and the error is caught': {
     make: LATER('const all = []; try { for (;;) all.push(new ArrayBuffer(1 << 24)); } catch {}'),
   },
+  'transfers, and the error is caught': {
+    make: LATER('const all = []; try { for (;;) all.push(new ArrayBuffer(0).transfer(1 << 24)); } catch {}'),
+  },
   promises: { stepCpuMs: 300, make: LATER('for (;;) new Promise(() => {}).then(() => {}); ') },
   'one huge string': { make: LATER(`let text = 'x'; for (;;) text += text;`) },
   'a huge array': { stepCpuMs: 300, make: LATER('new Array(2 ** 32 - 1).fill(1);') },
@@ -48,6 +51,7 @@ it('no flood reaches beyond its own test', async () => {
         "promises": "livelock: steps end: a server’s code did not return within 0.3 s of CPU time",
         "states without end": "oom: leader election: the servers ran out of memory",
         "timers": "crashed: no uncaught error: server 0 crashed: more than 100000 timers are pending",
+        "transfers, and the error is caught": "oom: leader election: the servers ran out of memory",
       }
     `);
 });

@@ -6,8 +6,16 @@ import { commit, git } from '../../clones.ts';
 import { writeFiles } from '../../hand-ins.ts';
 
 /** What the plugin leaves to Vitest: the changed files, or `all` if every test runs. */
-function chosen(root: string, changed: string | true = true): string[] | 'all' {
-  const config = { root, changed, related: undefined, watch: false, forceRerunTriggers: [], reporters: [] };
+function chosen(root: string, changed: string | true = true, vcsProvider?: string): string[] | 'all' {
+  const config = {
+    root,
+    changed,
+    related: undefined,
+    watch: false,
+    forceRerunTriggers: [],
+    reporters: [],
+    experimental: { vcsProvider },
+  };
   watchLabs().configureVitest({ vitest: { config, vite: { watcher: { prependListener() {}, unwatch() {} } } } });
   return config.changed ? config.related : 'all';
 }
@@ -50,4 +58,10 @@ test('--changed sees a change inside a submodule', () => {
   commit(clone, {});
   writeFiles(clone, { 'log/log.ts': '2' });
   expect(chosen(clone)).toBe('all');
+});
+
+test('--since-last-run runs all tests, because it knows only the files that tests import', () => {
+  const clone = join(folderWith({}), 'clone');
+  commit(clone, { 'box.ts': '1' });
+  expect([chosen(clone), chosen(clone, true, 'mtime')]).toEqual([[], 'all']);
 });

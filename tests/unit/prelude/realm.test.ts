@@ -110,7 +110,7 @@ test('the language is the same in every version of Node', () => {
       if (value === globalThis || (typeof value !== 'object' && typeof value !== 'function')) return [];
       const keys = (object) => Reflect.ownKeys(object ?? {}).filter((key) => key !== Symbol.toStringTag).map(String);
       return [name + ': ' + keys(value).sort().join(' ') + ' | ' + keys(value.prototype).sort().join(' ')];
-    }).join('\\n').replaceAll(/ (asyncDispose|dispose)\\b/g, '')`);
+    }).join('\\n')`);
   expect(members).toMatchSnapshot();
 });
 

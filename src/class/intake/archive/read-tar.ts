@@ -23,7 +23,7 @@ export const readTar: ArchiveReader = async (path, receive, { totalBytes, files 
   const input = { [Symbol.asyncIterator]: () => ({ next: () => chunks.next() }) };
   let label: ArchiveLabel | undefined;
   try {
-    for await (const entry of entries(input, { strict: true, maxMetaEntrySize: OVERHEAD_BYTES })) {
+    for await (const entry of entries(input, { strict: true })) {
       label ??= { comment: entry.globalExtended?.comment ?? '', timeMs: entry.mtime?.getTime() };
       await receive(asEntry(entry));
     }

@@ -13,7 +13,8 @@ const ARRAYS = [
 
 /** Methods that make buffers without asking for the constructor of the object, or can be brought to do so. */
 const ARRAY_METHODS = ['slice', 'map', 'filter', 'toReversed', 'toSorted', 'with'];
-const BUFFER_METHODS = ['slice', 'resize'];
+const BUFFER_METHODS = ['slice', 'resize', 'transfer', 'transferToFixedLength'];
+const DECODERS = ['fromBase64', 'fromHex'];
 
 /**
  * Makes a failed allocation of a buffer the end of the node, whether its code catches the error or not. The memory for
@@ -59,4 +60,5 @@ export function guardBuffers(global: typeof globalThis, fail: (error: unknown) =
   }
   for (const name of ARRAY_METHODS) replace(Object.getPrototypeOf(Uint8Array.prototype), name);
   for (const name of BUFFER_METHODS) replace(ArrayBuffer.prototype, name);
+  for (const name of DECODERS) replace(Uint8Array, name);
 }

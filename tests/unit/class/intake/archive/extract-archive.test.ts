@@ -179,6 +179,12 @@ test('entries that some file system would take for the same are refused', async 
   `);
 });
 
+test('a large extended attribute, as macOS writes it, does not hide its file', async () => {
+  const record = `5000 SCHILY.xattr.user.tag=${'x'.repeat(4972)}\n`;
+  const { files } = await tar({ name: 'PaxHeader', type: 'x', content: record }, { name: 'raft.ts', content: 'a' });
+  expect(files).toEqual({ 'raft.ts': 'a' });
+});
+
 test('what unpacks to more than is allowed is refused', async () => {
   const many = Array.from({ length: 6 }, (_, i) => ({ name: `${i}.ts`, content: 'x' }));
   const large = Array.from({ length: 3 }, (_, i) => ({ name: `${i}.ts`, content: 'x'.repeat(900) }));
