@@ -18,7 +18,7 @@ export function labText(lab: string, [find, replace]: Edit = ['', '']): string {
   return text.replace(find, replace);
 }
 
-interface Play {
+export interface Play {
   /** An added test. By default, a test with the body is played. */
   name?: string;
   body?: string;
@@ -29,24 +29,32 @@ interface Play {
   seed?: number;
 }
 
+/** The test of a play, with the lab's entry and the patches of its bug. */
+export async function prepare(labName: string, { name = 'mine', body = '', change, bug }: Play) {
+  const imports = "import { ok, deepEqual } from 'node:assert/strict';";
+  const own = `${imports}lab.test('main/mine', async (cluster) => {\n${body}\n});`;
+  const { script, scenarios, lab, message } = await compile(labText(labName, change) + own);
+  expect(message).toBeUndefined();
+  const declared = scenarios.find((each) => each.name === `${labName}/main/${name}`);
+  return {
+    test: scenarioTest({ ...declared, script: { ...script, isSolved: true }, lab, points: 1 }),
+    entry: entryOf(lab),
+    patches: bug ? [{ file: bug[2] ?? `${labName}.ts`, find: bug[0], replace: bug[1] }] : [],
+  };
+}
+
 /** Makes a function that plays a test of these labs. */
 export function specifiedLabs() {
   const runners = new Map<string, TestRunner>();
   afterAll(() => Promise.all([...runners.values()].map((runner) => runner.close())));
-  return async (labName: string, { name = 'mine', body = '', change, bug, seed = 1 }: Play) => {
-    const imports = "import { ok, deepEqual } from 'node:assert/strict';";
-    const own = `${imports}lab.test('main/mine', async (cluster) => {\n${body}\n});`;
-    const { script, scenarios, lab, message } = await compile(labText(labName, change) + own);
-    expect(message).toBeUndefined();
-    const key = `${labName} ${bug}`;
+  return async (labName: string, play: Play) => {
+    const { test, entry, patches } = await prepare(labName, play);
+    const key = `${labName} ${play.bug}`;
     if (!runners.has(key)) {
-      const patches = bug ? [{ file: bug[2] ?? `${labName}.ts`, find: bug[0], replace: bug[1] }] : [];
-      const submission = await new TypeScriptSubmission(`${FOLDER}/solution`, {}).load([entryOf(lab)], { patches });
+      const submission = await new TypeScriptSubmission(`${FOLDER}/solution`, {}).load([entry], { patches });
       const limits = { memoryMb: 512, stepCpuMs: 3000, cpuS: 120 };
       runners.set(key, new TestRunner({ submission, limits, consoleFd: undefined }));
     }
-    const declared = scenarios.find((each) => each.name === `${labName}/main/${name}`);
-    const test = scenarioTest({ ...declared, script: { ...script, isSolved: true }, lab, points: 1 });
-    return (await runners.get(key).grade({ test, seed })).run;
+    return (await runners.get(key).grade({ test, seed: play.seed ?? 1 })).run;
   };
 }

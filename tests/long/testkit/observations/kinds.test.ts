@@ -11,6 +11,7 @@ import { examples as jobs } from './examples/jobs.ts';
 import { examples as keyValue } from './examples/key-value.ts';
 import { examples as limits } from './examples/limits.ts';
 import { examples as logs } from './examples/logs.ts';
+import { examples as ownLabs } from './examples/own-labs.ts';
 import { examples as shards } from './examples/shards.ts';
 
 const TOPICS = Object.entries({
@@ -24,6 +25,7 @@ const TOPICS = Object.entries({
   keyValue,
   limits,
   logs,
+  ownLabs,
   shards,
 });
 
