@@ -66,7 +66,7 @@ test.for(LANGUAGES)('a course in $language goes from Raft through two labs of th
   execFileSync(check[0], check.slice(1), { cwd: code });
 
   copy(join(staff, 'tickets', solution), code);
-  await succeed('test counter --jobs 1', ann);
+  expect(await succeed('test counter --jobs 1', ann)).not.toContain('the course’s tests');
   const git = (...args: string[]) =>
     execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.com', ...args], { cwd: ann });
   git('init', '-q', '-b', 'main');
