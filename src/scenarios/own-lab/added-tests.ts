@@ -15,10 +15,11 @@ const SHORT_LIMITS = { ...LIMITS, events: 120_000 };
 
 /** Makes one of the tests that `labs` adds to a lecturer's lab playable; undefined for any other test. */
 export function playableAddedTest(test: LabTest, openRealm: OpenRealm): LabTest | undefined {
+  if (test.kind !== 'declared') return undefined;
   const { scenario, name } = test;
-  const lab = scenario?.lab;
+  const { lab } = scenario;
   const faults = lab && faultsByPart(lab).get(basename(partOf(name)));
-  if (!scenario || !lab || !faults) return undefined;
+  if (!lab || !faults) return undefined;
   const added = { scenario, lab, faults, openRealm };
   if (name.endsWith('/every-point'))
     return { ...test, limits: LIMITS, prepare: (world) => prepareCalm(world, added), shortRuns: [everyPoint(added)] };
