@@ -24,6 +24,11 @@ export class SandboxedRealms {
     return openIn(pool, code, owner);
   };
 
+  /** See {@link ChildPool.beginTest}. */
+  beginTest(): void {
+    for (const pool of this.#pools.values()) pool.beginTest();
+  }
+
   /** See {@link ChildPool.hasUsedDied}. */
   hasUsedDied(): boolean {
     return [...this.#pools.values()].some((pool) => pool.hasUsedDied());

@@ -26,6 +26,17 @@ const ENDLESS_HANDLER = { 'raft/replication.go': [head, `${head}\n\tfor i := 0; 
 
 const WAITS = /clerk \d has been in (put|append|get)\(".*\) since [\d,]+ ms; the last reply to it, by server \d to /;
 
+test('an endless loop that only a short run reaches fails the test in the sandbox', async () => {
+  const cwd = folderWith({});
+  cpSync(packagePath('reference', 'labs'), cwd, { recursive: true });
+  const start = 'server.electionTimer.restart();';
+  changeFiles(cwd, { 'raft.ts': [start, `${start}\n  if (env.peers.length % 2 === 0) for (;;);`] });
+  expect(await failureIn(cwd, '2A/swarm', '--host', 'process')).toMatchObject({
+    status: 'livelock',
+    rule: 'all.steps-end',
+  });
+});
+
 describe('a run that reaches its CPU limit says why', () => {
   test.each(['vm', 'process'])('for a clerk in TypeScript that never accepts a reply, on the host %s', async (host) => {
     const cwd = folderWith({});
