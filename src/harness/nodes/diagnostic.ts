@@ -37,6 +37,9 @@ export const NAN_DELAY = 'nan-delay\t';
 /** The notice of a worker in Go whose own code loads a plugin. */
 export const LOADS_PLUGINS = 'loads-plugins';
 
+/** The notice of a server in Go in which a call of the test has not returned in time after `Kill`. */
+export const BLOCKS_AFTER_KILL = 'blocks-after-kill';
+
 /** The level of the notes that are diagnostics. */
 const LEVEL = 'complaint';
 

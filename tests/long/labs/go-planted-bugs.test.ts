@@ -45,6 +45,25 @@ describe.skipIf(!hasGo())('a bug planted in the Go reference is found, and calle
     expect((await resultOf('2025')).status).toBe('passed');
   });
 
+  test('a Submit that still blocks after Kill fails in 2025, whose tester waits for it', async () => {
+    // Entries travel only with heartbeats, so the requests still wait when the servers are killed.
+    const slowStart = ['\tfor peer := range rf.peers {\n\t\trf.replicate(peer)\n\t}\n\treturn', '\treturn'] as const;
+    const withKill = (closes: string) =>
+      changedReference({ 'raft1/raft.go': [...slowStart, '\tdefer close(rf.applyCh)\n', closes] }, 'since 2025');
+    const resultOf = (cwd: string, year: string, ...more: string[]) =>
+      resultIn(cwd, ['4A/restart-submit', '--course', year, ...more]);
+    const blocks = withKill('');
+    for (const host of ['vm', 'process']) {
+      const { failure } = await resultOf(blocks, '2025', '--host', host);
+      expect(failure?.message).toMatch(/^Submit did not return after Kill of server \d$/);
+    }
+    expect((await resultOf(blocks, '2026')).status).toBe('passed');
+    const closesLate = 'for range 500 { time.Sleep(10 * time.Millisecond) }; close(rf.applyCh)';
+    expect((await resultOf(withKill(`defer func() { go func() { ${closesLate} }() }()\n`), '2025')).status).toBe(
+      'passed',
+    );
+  });
+
   test('labs explain reads the logs that Go programs save, and marks the mistake', async () => {
     const countsOldTerms = {
       file: 'src/raft/replication.go',

@@ -11,7 +11,16 @@ var (
 	victimCount int
 	// IsKilled is true from the moment at which the node has left the run.
 	IsKilled bool
+	// The number of Awaited calls that have not returned.
+	awaitedCalls int64
 )
+
+// Awaited makes a call for which the course's tester may still wait after Kill.
+func Awaited(call func() string) string {
+	awaitedCalls++
+	defer func() { awaitedCalls-- }()
+	return call()
+}
 
 // KillsAtEnd names an object whose Kill is called when the node crashes, or the test ends.
 func KillsAtEnd(victim interface{}) {
@@ -22,8 +31,10 @@ func KillsAtEnd(victim interface{}) {
 }
 
 // afterKill is a step of a server that has left the run. The first one calls Kill. In the others its RPCs fail, and
-// the service takes what it has applied. It returns false if there is nothing to kill.
+// the service takes what it has applied. It returns false if there is nothing to kill. The mailbox's a tells how many
+// awaited calls were left after the previous step.
 func afterKill() bool {
+	box.a = awaitedCalls
 	if IsKilled {
 		ids := make([]int, 0, len(waiting))
 		for id, each := range waiting {

@@ -53,7 +53,7 @@ func LabsStart(n *labsnode.Node, config labsnode.Config) labsnode.Program {
 	program.Call = func(method, args string) string {
 		switch method {
 		case "submit":
-			return labsSubmit(rsm, args != `["null"]`)
+			return labsnode.Awaited(func() string { return labsSubmit(rsm, args != `["null"]`) })
 		case "count":
 			return fmt.Sprint(counter.count)
 		}
