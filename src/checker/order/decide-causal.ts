@@ -67,9 +67,13 @@ function lateRead(observed: Observations, reader: number, version: number, newer
   const key = versions.keys[versions.keyOf[version]!];
   const isInitial = version < versions.keys.length;
   const seen = isInitial ? `${key} as it was before any write` : `${key} = ${describeValue(versions.valueAt[version])}`;
-  const chain = dependencyChain(observed, newer, reader);
-  const culprits = [...new Set([...(isInitial ? [] : [versions.writerOf[version]!]), newer, ...chain])];
-  const told = chain.map((place, at) => dependence(observed, at === 0 ? newer : chain[at - 1]!, place)).join('; ');
+  const writer = versions.writerOf[version]!;
+  const overwriting = isInitial ? [] : [writer, ...dependencyChain(observed, writer, newer)];
+  const reading = [newer, ...dependencyChain(observed, newer, reader)];
+  const culprits = [...new Set([...overwriting, ...reading])];
+  const told = [overwriting, reading]
+    .flatMap((chain) => chain.slice(1).map((place, at) => dependence(observed, chain[at]!, place)))
+    .join('; ');
   const reason = `${label(reader)} read ${seen}, which is stale: it depends on ${label(newer)}. ${told}`;
   const anomaly = isInitial ? 'WriteCOInitRead' : 'WriteCORead';
   return illegal(anomaly, reason, culprits, inCallOrder(history, culprits));

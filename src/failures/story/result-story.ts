@@ -82,7 +82,7 @@ export function resultStory(
     ...(origin ? [origin] : []),
     ...calls.toReversed(),
     ...others.slice(0, CHANGES_FIRST),
-    ...repeatRows(requests),
+    ...repeatRows(requests, earlier),
     ...others,
     ...states,
   ];
@@ -147,10 +147,10 @@ function requestsAbout(
   const stores = new Set(changes.map(({ step }) => groupName(run, step.node)));
   const text = item.replace(/^"|"$/g, '');
   return run.record.messages.filter((message) => {
-    const { arrived = Number.NaN, sent, to } = message;
+    const { arrived = Number.NaN, to } = message;
     if (!(arrived >= from && arrived <= until)) return false;
     const leaves = leavesOf(run.value(message.args));
-    const own = operations.find(({ node, call, end = until }) => node === message.from && sent >= call && sent <= end);
+    const own = senderOf(message, operations);
     if (own) return leavesOf(run.value(own.args)).some((leaf) => leaves.includes(leaf));
     const hasItem = (leaf: string) => leaf === item || (text !== item && leaf.startsWith('"') && leaf.includes(text));
     return (stores.size === 0 || stores.has(groupName(run, to))) && leaves.some(hasItem);
@@ -184,10 +184,18 @@ function ignoredRow(
   return { event: step.event, node: step.node, text: `${occasionOf(run, step)}, but ${outcome}` };
 }
 
-/** The second arrival of each request that has reached a server several times. */
-function repeatRows(requests: readonly RecordedMessage[]): StoryRow[] {
+/** The operation of a clerk in which it has sent a request. */
+function senderOf({ from, sent }: RecordedMessage, operations: readonly Operation[]): Operation | undefined {
+  return operations.find(({ node, call, end = sent }) => node === from && sent >= call && sent <= end);
+}
+
+/** The second arrival of each request that has reached a server several times. Two operations may send equal requests. */
+function repeatRows(requests: readonly RecordedMessage[], operations: readonly Operation[]): StoryRow[] {
   const byArrival = requests.toSorted((a, b) => (a.arrived ?? 0) - (b.arrived ?? 0));
-  const rows = groupsOf(byArrival, ({ to, method, args }) => `${to} ${method} ${args}`).flatMap((alike) => {
+  const rows = groupsOf(
+    byArrival,
+    (each) => `${each.to} ${each.method} ${each.args} ${senderOf(each, operations)?.call}`,
+  ).flatMap((alike) => {
     const [first, second] = alike;
     if (second?.arrived === undefined) return [];
     const more = alike.length > 2 ? `, and ${showTimes(alike.length - 2)} more` : '';

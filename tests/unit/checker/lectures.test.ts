@@ -340,6 +340,20 @@ describe('lecture 17, COPS', () => {
     expect(outcome('causal-consistency', [...writes, ...gets])).toBe('ok');
     expect(outcome('causal-consistency', [...writes, transaction])).toBe('illegal: WriteCORead');
   });
+
+  test('the witness of a stale read shows why the value was overwritten', () => {
+    const history = inTurn(
+      ['C1', W('x', 1)],
+      ['C1', W('y', 1)],
+      ['C2', R('y', 1)],
+      ['C2', W('x', 2)],
+      ['C2', R('x', 1)],
+    );
+    expect(verdictOf('causal-consistency', history)).toMatchObject({
+      anomaly: 'WriteCORead',
+      witness: [0, 1, 2, 3, 4],
+    });
+  });
 });
 
 describe('lecture 18, SUNDR', () => {

@@ -10,7 +10,8 @@ import { answerOf, named } from './expect-model.ts';
 import type { Transaction } from './transactions.ts';
 
 /** People do not read more operations than this. */
-const WITNESSES_MAX = 8;
+const WITNESSES_MAX = 16;
+const CULPRITS_MAX = 8;
 
 /**
  * @throws PropertyViolated with the anomaly that `labs check` would show, Inconclusive when the checker cannot tell, and Mistake
@@ -32,17 +33,21 @@ export function expectLevel(transactions: readonly Transaction[], level: Level, 
     .flatMap(({ calls }) => calls)
     .filter(({ returnAt }) => returnAt !== undefined);
   const last = returned.sort((a, b) => Number(a.returnAt) - Number(b.returnAt)).at(-1);
-  const earlier = at(culprits.slice(-WITNESSES_MAX))
+  const earlier = at(culprits.slice(-CULPRITS_MAX))
     // The call that begins a transaction tells least.
     .flatMap(({ calls }) => (calls.length > 1 ? calls.slice(1) : calls))
     .filter((call) => call !== last)
     .sort((a, b) => a.callAt - b.callAt);
+  const omitted = witness.length - WITNESSES_MAX;
   throw new PropertyViolated(rule, {
     kind: 'anomaly',
     level: level.id,
     anomaly,
     reason,
-    witness: at(witness).slice(-WITNESSES_MAX).map(describeOperation),
+    witness: [
+      ...(omitted > 0 ? [`… ${omitted} more`] : []),
+      ...at(witness).slice(-WITNESSES_MAX).map(describeOperation),
+    ],
     ...(last && { last: { ...named(last), result: cut(last.output ?? ''), earlier: earlier.map(named) } }),
     evidence: last ? [answerOf(last)] : [],
   });
