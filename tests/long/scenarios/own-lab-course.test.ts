@@ -25,7 +25,7 @@ const LANGUAGES = [
     raft: { from: packagePath('reference', 'labs'), names: ['raft.ts', 'raft'] },
     code: '.',
     own: { tickets: 'tickets.ts', evens: 'evens.ts' },
-    check: [process.execPath, packagePath('node_modules', 'typescript-7', 'bin', 'tsc')],
+    check: [process.execPath, packagePath('node_modules', 'typescript', 'bin', 'tsc')],
   },
   {
     language: 'go',
