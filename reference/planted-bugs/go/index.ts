@@ -116,4 +116,21 @@ export const GO_BUGS: readonly LabBug[] = [
       },
     ],
   },
+  {
+    id: 'G08',
+    name: 'snapshot-from-new-goroutine',
+    part: 'raft/snapshots',
+    bug: 'InstallSnapshot starts a goroutine that sends the snapshot to applyCh, and the applier goes on with the later entries.',
+    rule: 'Figure 13, receiver rule 8: the state machine is reset before it gets the entries that follow the snapshot',
+    scenario: 'raft/snapshots/snapshot-in-turn',
+    expected: ['apply order'],
+    patches: [
+      { file: 'src/raft/raft.go', find: '\tdefer close(rf.applyCh)\n', replace: '' },
+      {
+        file: 'src/raft/snapshot.go',
+        find: '\trf.canApply.Signal()\n',
+        replace: '\trf.lastApplied = rf.commitIndex\n\tmsg := rf.snapshotMsg()\n\tgo func() { rf.applyCh <- msg }()\n',
+      },
+    ],
+  },
 ];

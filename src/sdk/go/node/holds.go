@@ -79,6 +79,8 @@ func beginHolds() {
 func At(site string) {
 	if isHolding {
 		holds.pass(site)
+	} else if StartsLate {
+		mayStartLate()
 	}
 }
 
@@ -143,6 +145,9 @@ func endHoldsAtMessage() {
 
 // beginWalk is called by the goroutine that serves a task.
 func beginWalk(t task) {
+	if StartsLate && t.isRPC {
+		handler, handlerStep = goroutine(), stepCount
+	}
 	if isHolding {
 		holds.walker(goroutine()).isExempt = !t.isRPC && t.method == "getState"
 	}

@@ -23,6 +23,7 @@ type options struct {
 	AwaitApply     bool
 	TakesSnapshots bool
 	PromptInterval int
+	StartsLate     bool
 }
 
 func main() { node.Serve(start) }
@@ -30,6 +31,7 @@ func main() { node.Serve(start) }
 func start(n *node.Node, config node.Config) node.Program {
 	var o options
 	labrpc.Decode(config.Options, &o)
+	node.StartsLate = o.StartsLate
 	applyCh := make(chan applyMsg)
 	var rf raftServer
 	if node.ReadsApplyChEarly.Holds() {
