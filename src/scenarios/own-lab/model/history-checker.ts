@@ -9,6 +9,7 @@ import {
 } from 'porcupine-ts';
 import { known } from '../../../base/assert.ts';
 import { uniqueBy } from '../../../base/group-by.ts';
+import { remembered } from '../../../base/remembered.ts';
 import { countModelStep, searchOrder, shortestIllegalPast } from '../../../checker/check-linearizable.ts';
 import type { DeclaredLab } from '../../../testkit/lab-test/user-scenario.ts';
 import type { LabCode } from '../lab-code.ts';
@@ -73,8 +74,8 @@ export class HistoryChecker {
     this.#merging = {
       ...this.#exact,
       stateKeyAmong(results) {
-        const keyOf = keyAmong(results);
-        return (states) => setOf(membersOf(states).map(keyOf));
+        const keyOf = remembered(keyAmong(results));
+        return remembered((states: string) => setOf(membersOf(states).map((state) => keyOf(state))));
       },
     };
   }
