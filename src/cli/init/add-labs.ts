@@ -31,6 +31,8 @@ export interface AddedLabs {
   course: Course;
   /** Sentences for the user. */
   told: string[];
+  /** The labs that the workspace has not had before. */
+  added: GivenLab[];
 }
 
 const TOOL = '.labs/labs.tgz';
@@ -98,7 +100,7 @@ export async function addLabs(
     excludeStubs(folder);
     addSuites(folder, course);
   }
-  return { course, told };
+  return { course, told, added: labs.filter(isNew) };
 }
 
 /** The copy of the stubs tells `labs` which code is still a stub. @param others the folders of the other labs. */

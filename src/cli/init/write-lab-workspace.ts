@@ -54,10 +54,12 @@ export async function writeLabWorkspace(
     const files = await checkBeforeHandout(lab, options.configPath, existing?.folder);
     labs.push({ folder: lab, declared: known(files[0]?.lab, 'definition of the lab'), solvedMark: solvedMark(files) });
   }
-  const { course, told } = await (existing ? addLabs(existing, labs, staged) : writeNew(folder, labs, staged, options));
+  const { course, told, added } = await (existing
+    ? addLabs(existing, labs, staged)
+    : writeNew(folder, labs, staged, options));
   const steps = [
     ...(folder === '.' ? [] : [`  cd ${shellWord(folder)}`]),
-    `  ${labsCommand(folder)} test ${firstPart(course, labs)}`,
+    `  ${labsCommand(folder)} test ${firstPart(course, [...added, ...labs])}`,
   ];
   return [...told, '', ...steps, ''].join('\n');
 }
@@ -94,7 +96,7 @@ async function writeNew(folder: string, labs: readonly GivenLab[], staged: strin
   }
   const kept = placeWorkspace(draft, folder);
   const contents = `instructions, stubs, the public tests, ${language === 'go' ? '' : 'types, '}config and a CI workflow`;
-  return { course, told: [`Wrote a workspace to ${folder}: ${contents}.`, ...kept] };
+  return { course, added: labs, told: [`Wrote a workspace to ${folder}: ${contents}.`, ...kept] };
 }
 
 function draftWithoutLabs(language: Language, course: Course | undefined): string {
