@@ -59,7 +59,7 @@ function withoutOldNode(output: string): string {
 /** Leaves out the notes on a command's progress, which depend on what earlier tests have built, and on the order of runs. */
 export function withoutProgress(stderr: string): string {
   return withoutOldNode(stderr).replaceAll(
-    /^note: (compiling Go’s library|(compiling|downloading|looking for) the modules|so far in).*\n|^(reading the journal|looking at the code|adding up the marks|writing the grades|making the pages): \d.*\n/gm,
+    /^note: (compiling Go’s library|(compiling|downloading|looking for) the modules|so far in).*\n|^[\w-]+: \d+ of \d+ runs\n|^(reading the journal|looking at the code|adding up the marks|writing the grades|making the pages): \d.*\n/gm,
     '',
   );
 }
