@@ -1,4 +1,4 @@
-import { posix } from 'node:path';
+import { basename, dirname, posix } from 'node:path';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { digestOfCode } from '../typescript/locate.ts';
 
@@ -24,18 +24,24 @@ export function functionIn(source: string, name: string): { line: number; isEmpt
 /** True for a file of a lab's package in which one of the first functions has been written, wherever the file lies. */
 export function isBegunGoFile(path: string, source: string, lab: LabEntry): boolean {
   if (!/(?<!_test)\.go$/.test(path)) return false;
+  const own = /^\ufeff?package (\w+)/m.exec(source)?.[1]?.replace('shardmaster', 'shardctrler');
   if (lab.makers !== undefined) {
+    // The labs of one course may have the same makers.
+    if (![own, basename(dirname(path))].some((name) => name && lettersOf(name) === lettersOf(lab.name))) return false;
     const hasMaker = lab.exports.some((make) =>
       new RegExp(String.raw`^func ${make}\(\w* ?lab\.Env\)`, 'im').test(source),
     );
     return hasMaker && !Object.values(lab.stubs ?? {}).includes(digestOfCode(source));
   }
   if (lab.go === undefined) return false;
-  const own = /^\ufeff?package (\w+)/m.exec(source)?.[1]?.replace('shardmaster', 'shardctrler');
   const folders = [lab.go.until2024, lab.go.since2025].flatMap((each) => each?.folder ?? []);
   return firstFunctionsOf(lab).some(
     ({ file, name }) =>
       folders.some((folder) => posix.basename(posix.dirname(`${folder}/${file}`), '1') === own) &&
       functionIn(source, name)?.isEmpty === false,
   );
+}
+
+function lettersOf(name: string): string {
+  return name.toLowerCase().replaceAll(/[-_]/g, '');
 }

@@ -96,7 +96,7 @@ test.for(LANGUAGES)('a course in $language goes from Raft through two labs of th
   const out = join(folderWith({}), 'week-2');
   const grades = await succeed(`grade ${ann} ${bob} --parts counter,doubling --out ${out} --jobs 1`, staff);
   expect(grades).toMatch(/ann +6 of 6.*bob +5 of 6/s);
-  expect(read(out, 'grades.csv')).toMatch(/,requests \(counter\/fail-over\)\r?\n.*ann.*,[\d.]+\r?\n/);
+  expect(read(out, 'grades.csv')).toMatch(/,"requests \(counter\/fail-over\)"\r?\n"ann".*,"[\d.]+"\r?\n/);
   expect(JSON.parse(read(out, 'grades.json')).submissions[0].measures).toMatchObject([{ name: 'requests' }]);
   expect(read(out, 'report', 'index.html')).toContain('<h3>requests (counter/fail-over)</h3>');
   expect(JSON.parse(await succeed('test counter/fail-over --reporter gradescope', ann)).leaderboard).toEqual([

@@ -9,6 +9,7 @@ import { storeFiles } from '../../../../src/class/intake/submission-files.ts';
 import { unbuiltRun } from '../../../../src/execution/unbuilt-run.ts';
 import { RAFT_ENTRY } from '../../../../src/labs/raft/entry.ts';
 import { SIGNS } from '../../../../src/submission/find-submission.ts';
+import { isBegunGoFile } from '../../../../src/submission/go/begun-files.ts';
 import { reviewItemOf } from '../../../../src/verdict/hand-in.ts';
 import { folderWith } from '../../../cli/labs.ts';
 import { type Files, writeFiles } from '../../../hand-ins.ts';
@@ -89,4 +90,13 @@ test.each([
   const filesOf = (texts) => new Map(Object.entries(texts).map(([path, text]) => [path, Buffer.from(text)]));
   const upload = filesOf({ 'src/raft/raft.go': goRaft(body), 'mine/src/raft/raft.go': goRaft('vote()') });
   expect(findStudentFiles(upload, layoutOf(filesOf(GO_STUB), ['src/raft/*.go'])).handouts).toEqual(handouts);
+});
+
+test.each([
+  ['old/mine.go', 'mylock', true],
+  ['old/my-lock/server.go', 'main', true],
+  ['tickets/tickets.go', 'tickets', false],
+])('%s of the package %s may be code of the lab my-lock: %s', (path, name, isCode) => {
+  const lab = { name: 'my-lock', makers: {}, exports: ['makeServer'] };
+  expect(isBegunGoFile(path, `package ${name}\n\nfunc MakeServer(env lab.Env) *Server {}\n`, lab)).toBe(isCode);
 });
