@@ -21,12 +21,12 @@ const OTHER_COMMANDS: Groups = {
 };
 
 /** The options that only code in Go needs, in whichever command has them. */
-const GO_OPTIONS: Groups = {
-  [FOR_GO]: [
-    ...['go', 'example-class', 'run', 'no-originals', 'race', 'no-race', 'coverprofile'],
-    ...['handout', 'student-files', 'machine', 'real-clock', 'allow-weaker-sandbox'],
-  ],
-};
+const GO_OPTIONS = [
+  ...['go', 'example-class', 'run', 'no-originals', 'race', 'no-race', 'coverprofile'],
+  ...['handout', 'student-files', 'machine', 'real-clock'],
+];
+/** In any other command, `--allow-weaker-sandbox` is only about Go's native machine. */
+const OF_CLASSES = ['grade', 'regrade', 'verify', 'worker', 'ui'];
 
 const LOG: Groups = { 'Filtering the log:': ['server', 'from', 'to', 'no-fold'] };
 const VERDICT: Groups = {
@@ -136,7 +136,8 @@ export function groupHelp(program: Command): void {
   group(program.commands, { ...USERS, ...OTHER_COMMANDS });
   for (const command of program.commands.flatMap((each) => [each, ...each.commands])) {
     const words = command.parent === program ? command.name() : `${command.parent?.name()} ${command.name()}`;
-    const groups = { ...OPTION_GROUPS[words], ...(words !== 'go test' && GO_OPTIONS) };
+    const forGo = OF_CLASSES.includes(words) ? GO_OPTIONS : [...GO_OPTIONS, 'allow-weaker-sandbox'];
+    const groups = { ...OPTION_GROUPS[words], ...(words !== 'go test' && { [FOR_GO]: forGo }) };
     group(command.options, groups);
     // Commander prints the headings in the order of their first options.
     const names = Object.values(groups).flat();

@@ -43,12 +43,7 @@ export function initCommand(): Command {
         'for staff: create a lab with its tests and solution, to start your own from',
       ).conflicts([...OTHER_KINDS, 'course', 'go', 'lab']),
     )
-    .addOption(
-      new Option(
-        '--lab <folder...>',
-        'add a lecturer’s labs to a new or existing workspace, or renew their tests',
-      ).conflicts(OTHER_KINDS),
-    )
+    .addOption(new Option('--lab <folder...>', 'add a lecturer’s labs, or renew their tests').conflicts(OTHER_KINDS))
     .option('--config <file>', 'with --lab: your config, if it is not the nearest one');
   noteIdleOptions<Options>(command, ({ vscode = false, ci, lab }) => ({
     ...allIdle(['config'], lab === undefined && '--config is only for --lab'),
