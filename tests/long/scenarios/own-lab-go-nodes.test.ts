@@ -115,4 +115,17 @@ describe.skipIf(!hasGo())('nodes in Go', () => {
     const runs = reportedRuns(await labs(['test', `ring/${name}`, '--reporter', 'json'], { cwd }));
     expect(runs, runs[0]?.failure?.message).toMatchObject([{ status, ...(rule && { failure: { rule } }) }]);
   });
+
+  test.for(['vm', 'process'])('may use another module of the submission, with the host %s', async (host) => {
+    const cwd = folderWith({
+      'grading.config.json': labConfig(),
+      'lab/lab.ts': LAB,
+      'go.mod': 'module course\n\ngo 1.27\n\nrequire mine v0.0.0\n\nreplace mine => ./mine\n',
+      'mine/go.mod': 'module mine\n\ngo 1.27\n',
+      'mine/mine.go': 'package mine\n',
+      'token/token.go': CODE.replace('"course/lab"', '$&\n\t_ "mine"'),
+    });
+    const runs = reportedRuns(await labs(['test', 'ring/locked', '--host', host, '--reporter', 'json'], { cwd }));
+    expect(runs, runs[0]?.failure?.message).toMatchObject([{ status: 'passed' }]);
+  });
 });

@@ -2,6 +2,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { LabEntry } from '../../../testkit/lab-test/lab-entry.ts';
 import { readSource } from '../../glomers/find-programs.ts';
+import { localModules } from '../../glomers/go-module.ts';
 import { type LabBundle, LoadedSubmission } from '../../loaded-submission.ts';
 import { orNothing } from '../../or-nothing.ts';
 import type { LoadOptions, Stub, Submission, SubmissionKind } from '../../submission.ts';
@@ -68,8 +69,9 @@ export class LabModule implements Submission {
 
   async load(labs: readonly LabEntry[], options: LoadOptions = {}): Promise<LoadedSubmission> {
     const root = this.folder;
+    const module = { root, moduleFolder: root, localModules: localModules(root, root) };
     const bundles = new Map<string, LabBundle>();
-    for (const lab of labs) bundles.set(lab.name, await labPackageBundle({ root, moduleFolder: root }, lab, options));
+    for (const lab of labs) bundles.set(lab.name, await labPackageBundle(module, lab, options));
     return new LoadedSubmission(root, labs, bundles, { hasGoNames: false, advise });
   }
 }
