@@ -15,13 +15,13 @@ var (
 	handler     uint64
 	handlerStep int
 	// The goroutines that have passed a site, by their numbers. One that loses its slot may be delayed once more.
-	begun [512]uint64
+	pastFirstSite [512]uint64
 )
 
 // mayStartLate is called at every site. A goroutine's first statement is one.
 func mayStartLate() {
 	self := goroutine()
-	slot := &begun[self%uint64(len(begun))]
+	slot := &pastFirstSite[self%uint64(len(pastFirstSite))]
 	if *slot == self {
 		return
 	}
