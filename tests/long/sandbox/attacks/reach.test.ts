@@ -122,7 +122,7 @@ describe.skipIf(!HAS_SANDBOX)('code that has taken its process over is held by t
         honest();`;
     expect(await verdictsOf({ connects: { child: leave } })).toMatchInlineSnapshot(`
         {
-          "connects": "crashed: no uncaught error: server 1 crashed: found ECONNREFUSED",
+          "connects": "crashed: no uncaught error: server 1 crashed: found ERR_ACCESS_DENIED",
         }
       `);
     server.close();

@@ -33,7 +33,7 @@ it('no stack leads out of the context', async () => {
   expect(await findings(WAYS, { top: TOP })).toMatchInlineSnapshot(`
     {
       "a limit that is a getter": "undefined",
-      "captureStackTrace on the global object": "undefined",
+      "captureStackTrace on the global object": "string",
       "functions of other realms": "0",
       "no limit at all": "string",
       "paths of the machine": "true",
