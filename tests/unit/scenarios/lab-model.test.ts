@@ -119,3 +119,9 @@ test('a checker that runs out of steps blames no right result, and omits no allo
   }
   expect([...kinds]).toEqual([undefined, 'not-linearizable', 'illegal-result']);
 });
+
+test('a result is the same if Go has escaped its characters', () => {
+  const { checker } = labWith({ initial: [] }, LIST);
+  const reading = (output) => [call(0, 0, ['push', 'é']), { ...call(0, 5, ['list']), output }];
+  expect(['["\\u00e9"]', '["\\u00e8"]'].map((output) => checker.check(reading(output)))).toEqual(['ok', 'illegal']);
+});
