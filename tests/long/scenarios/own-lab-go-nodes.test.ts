@@ -41,6 +41,21 @@ ${Object.entries(TESTS)
   )
   .join('\n')}`;
 
+const LAB_WITH_MODEL = `import { defineLab } from 'labs/lab';
+
+const lab = defineLab({
+  name: 'token',
+  title: 'A token',
+  languages: ['go'],
+  nodes: { node: { make: 'makeNode', count: 1 } },
+  clerk: { make: 'makeNode', methods: ['letter'] },
+  model: { initial: 'é', steps: { letter: (state) => ({ state, result: state }) }, draw: () => ['letter'] },
+  parts: { ring: { title: 'Ring', seeds: 1 } },
+});
+lab.test('ring/letter', async (cluster) => {
+  await cluster.clerk().letter();
+});`;
+
 const CODE = `package token
 
 import (
@@ -114,6 +129,20 @@ describe.skipIf(!hasGo())('nodes in Go', () => {
   ])('%s', async ([, name, status, rule]) => {
     const runs = reportedRuns(await labs(['test', `ring/${name}`, '--reporter', 'json'], { cwd }));
     expect(runs, runs[0]?.failure?.message).toMatchObject([{ status, ...(rule && { failure: { rule } }) }]);
+  });
+
+  test.for([
+    ['é', 'passed'],
+    ['è', 'failed'],
+  ])('return %s where the model has é, and have %s', async ([letter, status]) => {
+    const cwd = folderWith({
+      'grading.config.json': labConfig(),
+      'lab/lab.ts': LAB_WITH_MODEL,
+      'go.mod': 'module course\n\ngo 1.27\n',
+      'token/token.go': `${CODE}\nfunc (n *Node) Letter() string { return "${letter}" }\n`,
+    });
+    const runs = reportedRuns(await labs(['test', 'ring/letter', '--reporter', 'json'], { cwd }));
+    expect(runs, runs[0]?.failure?.message).toMatchObject([{ status }]);
   });
 
   test.for(['vm', 'process'])('may use another module of the submission, with the host %s', async (host) => {

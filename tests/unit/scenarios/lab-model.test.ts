@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import { fromAscii, inAscii } from '../../../src/base/in-ascii.ts';
 import { expectModel } from '../../../src/scenarios/own-lab/model/expect-model.ts';
 import { HistoryChecker } from '../../../src/scenarios/own-lab/model/history-checker.ts';
 import { OnlyAppends } from '../../../src/scenarios/own-lab/model/only-appends.ts';
+import { isResult } from '../../../src/testkit/lab-test/observations/calls.ts';
 
 const LIST = {
   push: (items, item) => ({ state: [...items, item] }),
@@ -122,6 +124,15 @@ test('a checker that runs out of steps blames no right result, and omits no allo
 
 test('a result is the same if Go has escaped its characters', () => {
   const { checker } = labWith({ initial: [] }, LIST);
-  const reading = (output) => [call(0, 0, ['push', 'é']), { ...call(0, 5, ['list']), output }];
+  const reading = (output) => [call(0, 0, ['push', 'é']), { ...call(0, 5, ['list']), output: fromAscii(output) }];
   expect(['["\\u00e9"]', '["\\u00e8"]'].map((output) => checker.check(reading(output)))).toEqual(['ok', 'illegal']);
 });
+
+test.each([['é'], [['😀', '\ud800', '\b', '\\u00e9']], [{ é: { a: 1 } }]])(
+  'the result %j from Go gets the text that TypeScript gives it, and a verifier finds it in the record',
+  (value) => {
+    const recorded = inAscii(JSON.stringify(value));
+    expect(fromAscii(recorded)).toBe(JSON.stringify(value));
+    expect(isResult(fromAscii(recorded), recorded)).toBe(true);
+  },
+);

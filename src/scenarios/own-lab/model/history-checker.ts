@@ -258,9 +258,8 @@ function unlessTooMany<Result>(check: () => Result): Result | undefined {
 /** Without one of the two, any result will do. */
 function fits(result: string | undefined, output: string | undefined): boolean {
   if (result === undefined || output === undefined || result === output) return true;
-  // Only the order of an object's keys is free, and Go escapes the characters outside ASCII.
-  const mayBeEqual = result.length === output.length || output.includes('\\u');
-  return mayBeEqual && isDeepStrictEqual(JSON.parse(result), JSON.parse(output));
+  // Only the order of an object's keys is free.
+  return result.length === output.length && isDeepStrictEqual(JSON.parse(result), JSON.parse(output));
 }
 
 function hasConcurrency(calls: readonly Call[]): boolean {
