@@ -63,8 +63,6 @@ export interface SandboxedProgram {
 export interface ProgramLimits {
   /** Memory that it writes to, MB. */
   dataMb: number;
-  /** What the program maps as writable without using it. Linux counts that as data, too. */
-  reservedMb?: number;
   /** CPU time, s. */
   cpuS: number;
   /** Length of a file that it writes, bytes. */
@@ -72,8 +70,8 @@ export interface ProgramLimits {
   openFiles: number;
 }
 
-/** Node maps V8's whole range for compiled code when it starts. */
-export const NODE_RESERVED_MB = 512;
+/** Node maps V8's whole range for compiled code when it starts. Linux counts that as data, even if it is unused. */
+const NODE_RESERVED_MB = 512;
 /** The memory that Node needs beside the heap, MB: code, the threads' stacks, allocations at the start. */
 const NODE_DATA_MB = 320;
 const OPEN_FILES_MAX = 64;
@@ -126,13 +124,7 @@ export function childCommand(sandbox: Sandbox, limits: ChildLimits): ChildComman
       { path: process.execPath, at: node, as: 'readable' },
       { path: main, at: script, as: 'readable' },
     ],
-    limits: {
-      dataMb: childDataMb(limits),
-      reservedMb: NODE_RESERVED_MB,
-      cpuS: limits.cpuS,
-      fileBytes: STDERR_BYTES_MAX,
-      openFiles: OPEN_FILES_MAX,
-    },
+    limits: { dataMb: childDataMb(limits), cpuS: limits.cpuS, fileBytes: STDERR_BYTES_MAX, openFiles: OPEN_FILES_MAX },
   });
 }
 
@@ -146,8 +138,9 @@ export function programCommand(sandbox: Sandbox, program: SandboxedProgram): Chi
   const { command, mounts, limits } = program;
   const hasNode = mounts.some(({ path }) => path === process.execPath);
   const environment = { ...program.environment, ...(hasNode && libraryPathOf(sandbox)) };
+  const dataMb = limits.dataMb + (hasNode ? NODE_RESERVED_MB : 0);
   const [file, ...args] = [
-    ...(sandbox.hasLimits ? ['prlimit', ...limitOptions(limits), '--'] : []),
+    ...(sandbox.hasLimits ? ['prlimit', ...limitOptions({ ...limits, dataMb }), '--'] : []),
     ...(sandbox.hasBubblewrap ? bubblewrapArguments(sandbox, { ...program, environment }) : []),
     ...command,
   ];
@@ -155,10 +148,10 @@ export function programCommand(sandbox: Sandbox, program: SandboxedProgram): Chi
 }
 
 /** The options of `prlimit`. */
-export function limitOptions({ dataMb, reservedMb = 0, cpuS, fileBytes, openFiles }: ProgramLimits): string[] {
+export function limitOptions({ dataMb, cpuS, fileBytes, openFiles }: ProgramLimits): string[] {
   return [
     // Not the address space, of which V8 reserves far more than it uses.
-    `--data=${(dataMb + reservedMb) * 1024 * 1024}`,
+    `--data=${dataMb * 1024 * 1024}`,
     `--cpu=${cpuS}:${cpuS + CPU_GRACE_S}`,
     `--fsize=${fileBytes}`,
     `--nofile=${Math.min(openFiles, openFilesAllowed())}`,

@@ -6,7 +6,6 @@ import { brokenInstallation, MachineTrouble, machineTrouble, scarcity, type Trou
 import { packagePath } from '../base/package-path.ts';
 import { ProgramFailed, type RunLimits, runProgram } from './run-program.ts';
 import type { Mount, ProgramLimits, Sandbox, SandboxedProgram } from './sandbox.ts';
-import { NODE_RESERVED_MB } from './sandbox.ts';
 
 /** A script of ours that works on what somebody has handed in, afresh for each piece of work. */
 export interface SandboxedScript {
@@ -26,13 +25,7 @@ export interface SandboxedScript {
 const STDIN = 0;
 const PLACES_MAX = 20;
 const HEAP_MB = 512;
-const LIMITS: ProgramLimits = {
-  dataMb: 1_024,
-  reservedMb: NODE_RESERVED_MB,
-  cpuS: 4,
-  fileBytes: 100_000_000,
-  openFiles: 1_024,
-};
+const LIMITS: ProgramLimits = { dataMb: 1_024, cpuS: 4, fileBytes: 100_000_000, openFiles: 1_024 };
 /** Long enough for the CPU time above where twenty programs share a core. */
 const REAL_MS = 90_000;
 

@@ -13,11 +13,11 @@ test('the sandbox tells Node every folder in which it has found a library', () =
 });
 
 test.each([
-  ['Node', '/opt/gcc/lib', process.execPath],
-  ['another program', undefined, '/usr/bin/go'],
-])('%s gets the library path %s', (_, libraryPath, path) => {
-  const { env } = programCommand(
-    { hasBubblewrap: true, hasLimits: false, main: '/main.cjs', libraries: ['/opt/gcc/lib/libatomic.so.1'] },
+  ['Node', '/opt/gcc/lib', 64 + 512, process.execPath],
+  ['another program', undefined, 64, '/usr/bin/go'],
+])('%s gets the library path %s, and %i MB for a limit of 64', (_, libraryPath, dataMb, path) => {
+  const { env, args } = programCommand(
+    { hasBubblewrap: true, hasLimits: true, main: '/main.cjs', libraries: ['/opt/gcc/lib/libatomic.so.1'] },
     {
       command: [path],
       environment: {},
@@ -27,4 +27,5 @@ test.each([
     },
   );
   expect(env.LD_LIBRARY_PATH).toBe(libraryPath);
+  expect(args).toContain(`--data=${dataMb * 2 ** 20}`);
 });

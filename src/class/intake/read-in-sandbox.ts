@@ -5,7 +5,6 @@ import * as z from 'zod';
 import { LabsError } from '../../base/errors.ts';
 import { ProgramFailed } from '../../sandbox/run-program.ts';
 import type { Sandbox } from '../../sandbox/sandbox.ts';
-import { NODE_RESERVED_MB } from '../../sandbox/sandbox.ts';
 import { askScript } from '../../sandbox/sandboxed-script.ts';
 import { commitSchema, testFilesSchema } from '../record/journal-record.ts';
 import type { Upload } from './read-upload.ts';
@@ -84,13 +83,7 @@ export async function unpackInSandbox(download: Download, sandbox: Sandbox): Pro
       { path: download.into, as: 'writable' },
     ],
     answerBytes: BYTES_MAX,
-    limits: {
-      dataMb: 1_024,
-      reservedMb: NODE_RESERVED_MB,
-      cpuS: 600,
-      fileBytes: 2 * UPLOAD_BYTES_MAX,
-      openFiles: 1_024,
-    },
+    limits: { dataMb: 1_024, cpuS: 600, fileBytes: 2 * UPLOAD_BYTES_MAX, openFiles: 1_024 },
     realMs: 3_600_000,
   } as const;
   return askScript(sandbox, script, download, unpackedSchema).catch(
