@@ -30,11 +30,16 @@ export function withSlowness(entries: readonly ClassEntry[], codeFolder: string)
  * The class with the labs that each student has not begun, and with the digest by which copies are found.
  *
  * @param before entries whose results are kept. Their code keeps its facts, too, because another release may have graded it.
+ * @param courseLabs the labs of the config. The spec has only those of a lecturer's labs that are graded.
  */
 export function withStubs(
   entries: readonly ClassEntry[],
   codeFolder: string,
-  { spec, before = [] }: { spec: GradeSpec; before?: readonly ClassEntry[] },
+  {
+    spec,
+    before = [],
+    courseLabs = [],
+  }: { spec: GradeSpec; before?: readonly ClassEntry[]; courseLabs?: readonly LabEntry[] },
 ): ClassEntry[] {
   const labs = spec.handout === undefined ? labsOfSpec(spec) : [];
   const stored = new Map<string, StubFacts & Pick<ClassEntry, 'codeDigest'>>(
@@ -44,7 +49,7 @@ export function withStubs(
     if (entry.digest === '') return entry;
     const folder = resolve(codeFolder, entry.digest);
     const kept = stored.get(entry.digest);
-    const { stubs, absentLabs, strayModules } = kept ?? stubsIn(folder, labs, spec.entries);
+    const { stubs, absentLabs, strayModules } = kept ?? stubsIn(folder, labs, spec.entries, [...labs, ...courseLabs]);
     const code = kept ? kept.codeDigest : codeDigest(folder, labs, spec);
     return {
       ...entry,

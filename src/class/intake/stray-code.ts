@@ -25,13 +25,22 @@ const SCRIPT = /(?<!\.d|\.test|\.scenario)\.[cm]?[jt]sx?$/;
  * The labs that are still stubs or have no code in a folder that was handed in, and their code elsewhere in that folder.
  *
  * @param configured lab → its module, as the course's config names it.
+ * @param courseLabs all labs of the course, also those that are not graded. The code of one is not taken for another's.
  */
-export function stubsIn(path: string, labs: readonly LabEntry[], configured: GradeSpec['entries']): StubFacts {
+export function stubsIn(
+  path: string,
+  labs: readonly LabEntry[],
+  configured: GradeSpec['entries'],
+  courseLabs: readonly LabEntry[] = labs,
+): StubFacts {
   const folder = realPath(path);
   const stubs = labs.filter((lab) => configured[lab.name] === undefined && isStubIn(folder, lab));
   const absent = labs.filter((lab) => !lab.standalone && !stubs.includes(lab) && !hasLab(folder, lab, configured));
   const strays = [
-    ...[...stubs, ...absent].flatMap((lab) => [...changedModules(folder, lab), ...begunGoFiles(folder, lab)]),
+    ...[...stubs, ...absent].flatMap((lab) => [
+      ...changedModules(folder, lab),
+      ...begunGoFiles(folder, lab, courseLabs),
+    ]),
     ...absent.flatMap((lab) => otherwiseNamed(folder, lab)),
   ]
     .map((file) => relative(folder, file).replaceAll(sep, '/'))
@@ -57,8 +66,10 @@ function hasLab(folder: string, lab: LabEntry, configured: GradeSpec['entries'])
   return begunGoFiles(join(labTree.root, own), lab).some((file) => !isOutside(folder, file));
 }
 
-function begunGoFiles(folder: string, lab: LabEntry): string[] {
-  return folderTree(folder).files.filter((file) => file.endsWith('.go') && isBegunGoFile(file, textOf(file), lab));
+function begunGoFiles(folder: string, lab: LabEntry, courseLabs?: readonly LabEntry[]): string[] {
+  return folderTree(folder).files.filter(
+    (file) => file.endsWith('.go') && isBegunGoFile(file, textOf(file), lab, courseLabs),
+  );
 }
 
 /** The scripts that export all that a lab needs. Several of our labs have the same exports. */

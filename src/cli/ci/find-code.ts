@@ -58,7 +58,7 @@ export async function findCode({
   const has = (file: string) => existsSync(join(folder, file));
   const labs = entriesOf(course);
   const usual = [...signsFor(labs).map(([file]) => file), ...Object.values(entries)].filter(has);
-  const stubsAt = (code: string) => remembered((lab: LabEntry) => stubsIn(code, handout ? [] : [lab], entries));
+  const stubsAt = (code: string) => remembered((lab: LabEntry) => stubsIn(code, handout ? [] : [lab], entries, labs));
   const codeFolder = temporaryFolder('labs-code-');
   const take = () => {
     const { sandbox } = findIsolation({ limits, isStrict: false }).isolation;

@@ -59,7 +59,11 @@ export async function readClass(plan: GradePlan, source: Submissions): Promise<C
   const { spec } = rules;
   const examined = sealed
     ? collected.entries
-    : withStubs(withSlowness(collected.entries, codeFolder), codeFolder, { spec, before: plan.before?.entries ?? [] });
+    : withStubs(withSlowness(collected.entries, codeFolder), codeFolder, {
+        spec,
+        before: plan.before?.entries ?? [],
+        courseLabs: entriesOf(config.course),
+      });
   const adjusted = withAdjustments(examined, source.adjustments, { spec, pseudonyms: idsByPseudonym(out.path) });
   const { entries } = adjusted;
   if (spec.assignment === undefined) requireOneStoredAssignment(entries);

@@ -24,6 +24,7 @@ import { testsWithPoints } from '../../class/trials/solution-trial.ts';
 import type { Assignment } from '../../config/assignments.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { expandParts } from '../../config/names.ts';
+import { entriesOf } from '../../labs/courses/course.ts';
 import { isTooOld } from '../../submission/go/toolchain.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import { isDecided, VERDICTS } from '../../verdict/points.ts';
@@ -67,7 +68,9 @@ export function planRegrade(old: RunFolder, setting: Setting, options: RegradeOp
   const selected = isOnlyRecount ? [] : selectGrades(grades, { students, where: options.where });
   const wantedCode = new Set(selected.map(({ digest }) => digest));
   const entries = withSlowness(withJudgedResults(results.entries, before.document), old.codeFolder).flatMap((entry) =>
-    wantedCode.has(entry.digest) ? withStubs([entry], old.codeFolder, { spec }) : entry,
+    wantedCode.has(entry.digest)
+      ? withStubs([entry], old.codeFolder, { spec, courseLabs: entriesOf(config.course) })
+      : entry,
   );
   const keyInNewRun = carriedKeys(spec, entries, grades);
   const outdated = outdatedByWaivers(results.units, old.spec, spec);

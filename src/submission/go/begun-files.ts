@@ -21,13 +21,23 @@ export function functionIn(source: string, name: string): { line: number; isEmpt
   return { line: code.slice(0, match.index).split('\n').length, isEmpty: !/[({]/.test(match[1] ?? '') };
 }
 
-/** True for a file of a lab's package in which one of the first functions has been written, wherever the file lies. */
-export function isBegunGoFile(path: string, source: string, lab: LabEntry): boolean {
+/**
+ * True for a file of a lab's package in which one of the first functions has been written, wherever the file lies.
+ *
+ * @param courseLabs the course's labs. A lecturer's labs may have the same makers, and then only their names tell them apart.
+ */
+export function isBegunGoFile(
+  path: string,
+  source: string,
+  lab: LabEntry,
+  courseLabs: readonly LabEntry[] = [],
+): boolean {
   if (!/(?<!_test)\.go$/.test(path)) return false;
   const own = /^\ufeff?package (\w+)/m.exec(source)?.[1]?.replace('shardmaster', 'shardctrler');
   if (lab.makers !== undefined) {
-    // The labs of one course may have the same makers.
-    if (![own, basename(dirname(path))].some((name) => name && lettersOf(name) === lettersOf(lab.name))) return false;
+    const names = [own ?? '', basename(dirname(path))].map(lettersOf);
+    const isNamed = ({ name }: LabEntry): boolean => names.includes(lettersOf(name));
+    if (!isNamed(lab) && courseLabs.some((other) => other.makers !== undefined && isNamed(other))) return false;
     const hasMaker = lab.exports.some((make) =>
       new RegExp(String.raw`^func ${make}\(\w* ?lab\.Env\)`, 'im').test(source),
     );

@@ -95,8 +95,28 @@ test.each([
 test.each([
   ['old/mine.go', 'mylock', true],
   ['old/my-lock/server.go', 'main', true],
+  ['mine/server.go', 'mine', true],
+  ['raft/server.go', 'raft', true],
+  ['tickets/mine.go', 'mylock', true],
   ['tickets/tickets.go', 'tickets', false],
+  ['old/tickets.go', 'tickets', false],
+  ['tickets/server.go', 'main', false],
 ])('%s of the package %s may be code of the lab my-lock: %s', (path, name, isCode) => {
   const lab = { name: 'my-lock', makers: {}, exports: ['makeServer'] };
-  expect(isBegunGoFile(path, `package ${name}\n\nfunc MakeServer(env lab.Env) *Server {}\n`, lab)).toBe(isCode);
+  const source = `package ${name}\n\nfunc MakeServer(env lab.Env) *Server {}\n`;
+  expect(isBegunGoFile(path, source, lab, [RAFT_ENTRY, { ...lab, name: 'tickets' }, lab])).toBe(isCode);
+});
+
+test('renamed Go code is stray, but the code of a lab that is not graded is not', () => {
+  const [tickets, evens] = ['tickets', 'evens'].map((name) => ({ name, makers: {}, exports: ['makeServer'] }));
+  const code = (name: string) => `package ${name}\n\nfunc MakeServer(env lab.Env) *Server {}\n`;
+  const folder = folderWith({
+    'go.mod': 'module course\n',
+    'tickets/a.go': code('tickets'),
+    'mine/a.go': code('mine'),
+  });
+  expect(stubsIn(folder, [evens], {}, [tickets, evens])).toEqual({
+    absentLabs: ['evens'],
+    strayModules: ['mine/a.go'],
+  });
 });
