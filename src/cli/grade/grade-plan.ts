@@ -18,6 +18,7 @@ import type { LoadedConfig } from '../../config/load-config.ts';
 import { requireIsolation } from '../../execution/isolation.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
 import { parseJobs } from '../../plan/parse-count.ts';
+import type { Submission } from '../../submission/submission.ts';
 import type { Term } from './conclude-run.ts';
 import type { Solution } from './find-solutions.ts';
 import type { ClassOptions } from './grade-options.ts';
@@ -122,6 +123,8 @@ export interface ClassToGrade {
   spec: GradeSpec;
   /** With their real names. */
   entries: readonly ClassEntry[];
+  /** Those of their code. */
+  languages: readonly Submission['language'][];
   /** The staff's files, with which the solution is tried. */
   handout: StaffFiles | undefined;
   /** The release of Go that the workers of a queue need; undefined for a run that has none yet. */

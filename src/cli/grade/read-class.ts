@@ -4,10 +4,10 @@ import { listNames } from '../../base/first-names.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { installedGo, needsGoIn } from '../../class/executors/go-release.ts';
 import {
+  ClassCode,
   courseOfClass,
   hiddenSourceWarnings,
-  lookAtCode,
-  lookAtEach,
+  languagesOf,
   withSlowness,
   withStubs,
 } from '../../class/intake/class-code.ts';
@@ -20,7 +20,6 @@ import { courseOfSpec, type GradeSpec } from '../../class/record/grade-spec.ts';
 import type { ClassEntry } from '../../class/record/journal-record.ts';
 import { labsOfSpec, openUnits, unitsOf } from '../../class/record/units.ts';
 import { idsByPseudonym } from '../../class/run/private-names.ts';
-import type { RunFolder } from '../../class/run/run-folder.ts';
 import { glanceAtTests, listTests } from '../../config/handout/list-tests.ts';
 import { type Course, entriesOf } from '../../labs/courses/course.ts';
 import { YEARS } from '../../labs/courses/years.ts';
@@ -55,11 +54,12 @@ export async function readClass(plan: GradePlan, source: Submissions): Promise<C
     jobs: plan.workers.jobs,
     onProgress: (read, all) => turnBusy(`${read} of ${all} submissions read`),
   }).finally(endBusy);
-  const rules = source.rulesFor(plan.spec.handout ? undefined : courseOfClass(collected.entries, codeFolder));
+  const code = new ClassCode(codeFolder);
+  const rules = source.rulesFor(plan.spec.handout ? undefined : courseOfClass(collected.entries, code));
   const { spec } = rules;
   const examined = sealed
     ? collected.entries
-    : withStubs(withSlowness(collected.entries, codeFolder), codeFolder, {
+    : withStubs(withSlowness(collected.entries, code), codeFolder, {
         spec,
         before: plan.before?.entries ?? [],
         courseLabs: entriesOf(config.course),
@@ -73,11 +73,11 @@ export async function readClass(plan: GradePlan, source: Submissions): Promise<C
     ...collected.warnings,
     ...adjusted.warnings,
     ...(hasCode ? hiddenSourceWarnings(entries, codeFolder) : []),
-    ...(sealed ? [] : portsWarnings({ spec, codeFolder }, entries)),
+    ...(sealed ? [] : portsWarnings(spec, entries, code)),
     ...rules.warnings,
   ];
   const remarks = { notes: [...rules.notes, ...notes], warnings: sealed ? [] : warnings, lastWarnings: warnings };
-  return { spec, entries, handout, goVersion, ...remarks };
+  return { spec, entries, languages: languagesOf(entries, code), handout, goVersion, ...remarks };
 }
 
 /** The labs that may be graded. In a new run, the class's handouts may still give the parts' numbers another meaning. */
@@ -122,17 +122,14 @@ export function goOfRun(
 }
 
 /** Warnings for a class that is graded with our ports, if they do not fit the handout of most, or leave out somebody's code. */
-function portsWarnings(
-  { spec, codeFolder }: Pick<RunFolder, 'spec' | 'codeFolder'>,
-  entries: readonly ClassEntry[],
-): string[] {
+function portsWarnings(spec: GradeSpec, entries: readonly ClassEntry[], code: ClassCode): string[] {
   const course = courseOfSpec(spec);
   if (!/^\d+$/.test(course.id)) return [];
   const labs = labsOfSpec(spec).map(({ name }) => name);
   const withCode = entries.filter(({ digest }) => digest !== '');
   // What only a few students have is their own.
   const ofMost = (look: (labTree: LabTree | undefined, folder: string) => string[]) => {
-    const found = lookAtEach(withCode, codeFolder, (code) => look(labTreeOf(code), code.folder));
+    const found = code.lookAtEach(withCode, (each) => look(labTreeOf(each), each.folder));
     const all = found.flatMap((texts) => [...new Set(texts)]);
     return [...groupBy(all, (text) => text)].flatMap(([text, { length }]) =>
       2 * length > withCode.length ? text : [],
@@ -151,9 +148,8 @@ function portsWarnings(
     }),
   );
   const hasOwnMain = (labTree: LabTree | undefined) => labTree !== undefined && unknownMains(labTree.root).length > 0;
-  const withMains = (labs.includes('mapreduce') ? withCode : [])
-    .filter((entry) => lookAtCode(entry, codeFolder, (code) => hasOwnMain(labTreeOf(code))))
-    .map(({ id }) => id);
+  const ownMains = code.lookAtEach(labs.includes('mapreduce') ? withCode : [], (each) => hasOwnMain(labTreeOf(each)));
+  const withMains = withCode.filter((_, place) => ownMains[place]).map(({ id }) => id);
   const names = listNames(unknown);
   return [
     ...(names === '' ? [] : [`most submissions have tests that labs does not know, and does not grade: ${names}`]),

@@ -10,9 +10,8 @@ import type { ClassDocument } from '../../class/grades/class-document.ts';
 import { classText } from '../../class/grades/class-text.ts';
 import { classWarnings } from '../../class/grades/class-warnings.ts';
 import { changesText, type GradedClass } from '../../class/grades/mark-changes.ts';
-import { lookAtCode } from '../../class/intake/class-code.ts';
 import { takePackages } from '../../class/intake/take-packages.ts';
-import type { ClassEntry, SolutionRecord } from '../../class/record/journal-record.ts';
+import type { SolutionRecord } from '../../class/record/journal-record.ts';
 import {
   type ClassRun,
   type ClassRunEnd,
@@ -64,7 +63,7 @@ function printRemarks({ notes, warnings }: Remarks): void {
 
 async function runClass(plan: GradePlan, toGrade: ClassToGrade): Promise<RunEnd> {
   const { source, config, sealed, timings } = plan;
-  const { spec, goVersion, carried = [], lastWarnings } = toGrade;
+  const { spec, languages, goVersion, carried = [], lastWarnings } = toGrade;
   // Before the folder has a spec, so that the same command works with a corrected config.
   const solution = (await passedSolution(plan, toGrade)) ?? toGrade.carriedSolution;
   const folder = RunFolder.prepare(plan.out.path, spec, plan.out);
@@ -80,7 +79,7 @@ async function runClass(plan: GradePlan, toGrade: ClassToGrade): Promise<RunEnd>
     ? { isComplete: true, document: await correctSealedRun(folder, run.entries, sealed) }
     : await gradeWithProgress(
         { ...run, folder, carried, solution, timings, executor: await executorFor(folder, plan.workers, goVersion) },
-        plan.notesWithoutGo,
+        { languages, notesWithoutGo: plan.notesWithoutGo },
       );
   return { folder, after: document && gradedClass(folder, run.entries, document), isComplete, lastWarnings };
 }
@@ -104,11 +103,10 @@ async function passedSolution(
 /** Grades a class, shows the progress, and closes the executor. Ctrl-C stops in good order, so that the run can be resumed. */
 async function gradeWithProgress(
   run: Pick<ClassRun, 'folder' | 'entries' | 'executor' | 'carried' | 'scrub' | 'timings' | 'solution'>,
-  notesWithoutGo: readonly string[],
+  { languages, notesWithoutGo }: Pick<ClassToGrade, 'languages'> & Pick<GradePlan, 'notesWithoutGo'>,
 ): Promise<ClassRunEnd> {
   const { folder, executor } = run;
-  const isInGo = (entry: ClassEntry) => lookAtCode(entry, folder.codeFolder, ({ language }) => language === 'Go');
-  if (notesWithoutGo.length > 0 && !run.entries.some(isInGo)) printNotes('note', notesWithoutGo);
+  if (!languages.includes('Go')) printNotes('note', notesWithoutGo);
   const onInterrupt = () => void executor.close();
   process.once('SIGINT', onInterrupt);
   const spinner = await terminalSpinner();
@@ -117,7 +115,7 @@ async function gradeWithProgress(
     return await gradeIntoFolder({
       ...run,
       runBundled: async (earlier) =>
-        run.entries.some((entry) => isInGo(entry) === false) ? runBundled(folder.spec, earlier) : undefined,
+        languages.some((language) => language !== 'Go') ? runBundled(folder.spec, earlier) : undefined,
       onStart: (start) => {
         printStart(start, folder);
         progress = new GradeProgress(start, spinner);

@@ -8,7 +8,7 @@ import { runsIn, type SubmissionGrade } from '../../class/grades/class-document.
 import { withJudgedResults } from '../../class/grades/judged-results.ts';
 import { selectGrades } from '../../class/grades/select-grades.ts';
 import { timeWarnings } from '../../class/grades/time-warnings.ts';
-import { withSlowness, withStubs } from '../../class/intake/class-code.ts';
+import { ClassCode, languagesOf, withSlowness, withStubs } from '../../class/intake/class-code.ts';
 import { readHandout } from '../../class/intake/staff-files.ts';
 import { ClassResults } from '../../class/record/class-results.ts';
 import { findSecret } from '../../class/record/course-secret.ts';
@@ -67,7 +67,8 @@ export function planRegrade(old: RunFolder, setting: Setting, options: RegradeOp
   const isOnlyRecount = options.recount && (options.only ?? students ?? options.where) === undefined;
   const selected = isOnlyRecount ? [] : selectGrades(grades, { students, where: options.where });
   const wantedCode = new Set(selected.map(({ digest }) => digest));
-  const entries = withSlowness(withJudgedResults(results.entries, before.document), old.codeFolder).flatMap((entry) =>
+  const code = new ClassCode(old.codeFolder);
+  const entries = withSlowness(withJudgedResults(results.entries, before.document), code).flatMap((entry) =>
     wantedCode.has(entry.digest)
       ? withStubs([entry], old.codeFolder, { spec, courseLabs: entriesOf(config.course) })
       : entry,
@@ -127,6 +128,7 @@ export function planRegrade(old: RunFolder, setting: Setting, options: RegradeOp
       keepsResults: !isWhole || (begun?.units.length ?? 0) > 0,
       spec,
       entries: named ?? entries,
+      languages: languagesOf(entries, code),
       handout: solutions.length === 0 ? undefined : config.handout && readHandout(config.handout),
       goVersion,
       carried,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { codeDigest } from '../../../../src/class/intake/class-code.ts';
+import { codeDigest } from '../../../../src/class/intake/code-digest.ts';
 import { labsOfSpec } from '../../../../src/class/record/units.ts';
 import { folderWith } from '../../../cli/labs.ts';
 import { SPEC } from '../grades/small-class.ts';
