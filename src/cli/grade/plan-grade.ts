@@ -26,10 +26,11 @@ import { checkMachine, keptMachine } from '../require-machine.ts';
 import { findSolutions, type Solution } from './find-solutions.ts';
 import type { Target } from './find-target.ts';
 import type { GradeOptions } from './grade-options.ts';
-import { type GradePlan, isolationFor, planWorkers, type Submissions } from './grade-plan.ts';
+import type { GradePlan, Submissions } from './grade-plan.ts';
 import { continuedSpec, gradeSpecFor } from './grade-spec-for.ts';
 import { rulesNotes } from './rules-notes.ts';
 import { checkHandoutOptions } from './take-handout.ts';
+import { isolationFor, planWorkers } from './workers.ts';
 
 /** Turns the options, the config and the stored run into the plan of `labs grade`. It reads no submission. */
 export function planGrade(paths: readonly string[], target: Target, options: GradeOptions): GradePlan {

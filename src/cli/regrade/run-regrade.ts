@@ -1,8 +1,9 @@
 import { RunFolder } from '../../class/run/run-folder.ts';
 import { TermFolder } from '../../class/term/term-folder.ts';
 import { findAssignment } from '../../config/assignments.ts';
+import { concludePlan } from '../grade/conclude-plan.ts';
 import { inTerm } from '../grade/conclude-run.ts';
-import { concludePlan, runPlan } from '../grade/run-plan.ts';
+import { runPlan } from '../grade/run-plan.ts';
 import { planRegrade } from './plan-regrade.ts';
 import { regradeConfig, withTrustedConfig } from './regrade-config.ts';
 import type { RegradeOptions } from './regrade-options.ts';
