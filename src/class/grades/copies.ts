@@ -3,7 +3,7 @@ import type { TestReport } from '../../report/document.ts';
 import { isAtLimitOfMachine } from '../../verdict/repeats.ts';
 import { type GradeSpec, sha256, testOfSpec } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
-import { portRunOf, type Recorded } from '../record/units.ts';
+import { portRunOf, type Recorded } from '../record/referee-units.ts';
 import { runsIn, type SubmissionGrade } from './class-document.ts';
 import { isUnfinished } from './open-reviews.ts';
 

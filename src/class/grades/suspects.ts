@@ -6,7 +6,7 @@ import { VERDICTS } from '../../verdict/points.ts';
 import { passesFurtherSeed } from '../../verdict/referee.ts';
 import { plannedRunOfSpec } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
-import { portRunOf, type Recorded, testRunsOf } from '../record/units.ts';
+import { portRunOf, type Recorded, testRunsOf } from '../record/referee-units.ts';
 import { type ClassSummary, runsIn, type SubmissionGrade } from './class-document.ts';
 import { comparedRuns, type Graded, type Others, withSameFiles, withSameRuns } from './copies.ts';
 

@@ -9,7 +9,9 @@ import { evidenceOf } from '../../verdict/referee.ts';
 import { EMPTY_RUN, type FinishedRun } from '../../verdict/run-result.ts';
 import { courseOfSpec, type GradeSpec, plannedRunOfSpec } from '../record/grade-spec.ts';
 import type { ClassEntry, UnitRun } from '../record/journal-record.ts';
-import { judgedSeeds, type Recorded, seedsOf, testRunsOf, testsOfSpec } from '../record/units.ts';
+import { judgedSeeds } from '../record/needed-units.ts';
+import { type Recorded, testRunsOf } from '../record/referee-units.ts';
+import { seedsOf, testsOfSpec } from '../record/units.ts';
 import type { SubmissionGrade } from './class-document.ts';
 
 /** What the tests say about a submission, before adjustments and lateness. */

@@ -18,7 +18,8 @@ import { requireOneStoredAssignment } from '../../class/people/people-in-table.t
 import type { ClassResults } from '../../class/record/class-results.ts';
 import { courseOfSpec, type GradeSpec } from '../../class/record/grade-spec.ts';
 import type { ClassEntry } from '../../class/record/journal-record.ts';
-import { labsOfSpec, openUnits, unitsOf } from '../../class/record/units.ts';
+import { openUnits } from '../../class/record/needed-units.ts';
+import { labsOfSpec, unitsOf } from '../../class/record/units.ts';
 import { idsByPseudonym } from '../../class/run/private-names.ts';
 import { glanceAtTests, listTests } from '../../config/handout/list-tests.ts';
 import { type Course, entriesOf } from '../../labs/courses/course.ts';
