@@ -19,13 +19,13 @@ export interface GradePlan extends Remarks {
   /** In a new run, the submissions may still decide the course. See `Submissions.rulesFor`. */
   spec: GradeSpec;
   config: LoadedConfig;
-  source: Submissions | OldRun;
+  source: Submissions | Corrections | OldRun;
   out: { path: string } & PrepareOptions;
   term: Term | undefined;
   /** The marks before the command; undefined for a new run. */
   before: GradedClass | undefined;
   /** A run of another edition, whose marks stand. No test runs then. */
-  sealed: RunFolder | undefined;
+  sealed?: RunFolder | undefined;
   workers: Workers;
   timings: Timings;
   /** True if the handout's tests are first built with its own code. */
@@ -44,10 +44,12 @@ export interface Remarks {
   warnings: string[];
 }
 
+export type Intake = Pick<CollectOptions, 'paths' | 'rosters' | 'extensions' | 'before' | 'keepingTime' | 'sandbox'>;
+
 /** Submissions and tables that are added to a run. */
 export interface Submissions {
   kind: 'submissions';
-  intake: Pick<CollectOptions, 'paths' | 'rosters' | 'extensions' | 'before' | 'keepingTime' | 'sandbox'>;
+  intake: Intake;
   adjustments: Adjustments[];
   /** False if the command only corrects or resumes the run. */
   hasCode: boolean;
@@ -55,6 +57,15 @@ export interface Submissions {
   stored: ClassResults | undefined;
   /** The run's spec if the students' code has the handouts of this course. */
   rulesFor(course: string | undefined): { spec: GradeSpec } & Remarks;
+}
+
+/** Tables that are applied to a sealed run. */
+export interface Corrections {
+  kind: 'corrections';
+  intake: Intake;
+  adjustments: Adjustments[];
+  /** They are printed once the tables have been applied. */
+  notes: string[];
 }
 
 /** A class that is copied from another run. */

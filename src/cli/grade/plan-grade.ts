@@ -1,24 +1,13 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { noEffect } from '../../base/print-notes.ts';
-import { withJudgedResults } from '../../class/grades/judged-results.ts';
-import type { GradedClass } from '../../class/grades/mark-changes.ts';
-import { isUnfinished } from '../../class/grades/open-reviews.ts';
-import { type Adjustments, readAdjustments } from '../../class/people/adjustments.ts';
-import { type Extensions, readExtensions } from '../../class/people/extensions.ts';
-import { findStudent } from '../../class/people/find-student.ts';
-import { requireOneAssignment } from '../../class/people/people-in-table.ts';
-import { type Roster, readRoster } from '../../class/people/roster.ts';
 import { findSecret } from '../../class/record/course-secret.ts';
-import { courseOfSpec, type GradeSpec, type LatePolicy, testOfSpec } from '../../class/record/grade-spec.ts';
-import type { ClassEntry } from '../../class/record/journal-record.ts';
-import { classIn, resultsIn } from '../../class/run/graded-class.ts';
+import { courseOfSpec, type GradeSpec, testOfSpec } from '../../class/record/grade-spec.ts';
 import { limitNotes } from '../../class/run/make-spec.ts';
 import { RunFolder } from '../../class/run/run-folder.ts';
 import { parseShard } from '../../class/run/shard.ts';
 import { NO_TIMINGS, readTimings } from '../../class/run/timings.ts';
 import { testsWithPoints } from '../../class/trials/solution-trial.ts';
-import { assignmentsOf } from '../../config/assignments.ts';
 import { describeLeftOut } from '../../config/handout/list-tests.ts';
 import { COURSES, findCourse } from '../../labs/courses/registry.ts';
 import { yearNotes } from '../../plan/note-year.ts';
@@ -28,16 +17,16 @@ import type { Target } from './find-target.ts';
 import type { GradeOptions } from './grade-options.ts';
 import type { GradePlan, Submissions } from './grade-plan.ts';
 import { continuedSpec, gradeSpecFor } from './grade-spec-for.ts';
+import { keptStudents, readTables, storedClassIn } from './plan-intake.ts';
 import { rulesNotes } from './rules-notes.ts';
 import { checkHandoutOptions } from './take-handout.ts';
 import { isolationFor, planWorkers } from './workers.ts';
 
-/** Turns the options, the config and the stored run into the plan of `labs grade`. It reads no submission. */
+/** Turns the options, the config and the stored run into the plan of `labs grade` for a new or open run. It reads no submission. */
 export function planGrade(paths: readonly string[], target: Target, options: GradeOptions): GradePlan {
   const { saved, assignment, config, term } = target;
-  const sealed = saved?.isSealed ? saved : undefined;
-  if (sealed === undefined) checkHandoutOptions(paths, options, config);
-  if (sealed === undefined && saved !== undefined) keptMachine(saved.spec, options.machine);
+  checkHandoutOptions(paths, options, config);
+  if (saved !== undefined) keptMachine(saved.spec, options.machine);
   const secret = findSecret(options.secretFile);
   const settings = {
     options,
@@ -49,28 +38,21 @@ export function planGrade(paths: readonly string[], target: Target, options: Gra
   };
   // The students' handouts may still decide the course, but nothing that reading them needs depends on it.
   const spec = saved?.spec ?? gradeSpecFor([undefined, ...COURSES.map(({ id }) => id)], settings).spec;
-  const { rosters, extensions, adjustments, notes: ofTables } = readTables(options, target, spec.latePolicy);
-  const hasCode = paths.length > 0 || rosters.some(({ entries }) => entries.some(({ path }) => path));
-  const stored = saved && existsSync(saved.journalPath) ? resultsIn(saved) : undefined;
-  const before = saved && stored && classIn(saved, stored);
-  const wasAnonymous = before?.entries.some(({ id }, place) => id !== before.document.submissions[place]?.id) ?? false;
-  const isAnonymous = (sealed ? undefined : options.anonymous) ?? wasAnonymous;
-  if (sealed !== undefined) {
-    const isOpen = before?.document.submissions.some(isUnfinished) ?? false;
-    checkSealed(sealed, { hasCode, wasAnonymous, isOpen }, options);
-  }
+  const { rosters, extensions, adjustments, hasPaths, notes: ofTables } = readTables(options, target, spec.latePolicy);
+  const hasCode = paths.length > 0 || hasPaths;
+  const { stored, before, wasAnonymous } = storedClassIn(saved);
+  const isAnonymous = options.anonymous ?? wasAnonymous;
   const shard = options.shard === undefined ? undefined : parseShard(options.shard, process.env);
-  const { workers, notes: ofWorkers } = planWorkers(sealed ? { ...options, allowWeakerSandbox: true } : options);
+  const { workers, notes: ofWorkers } = planWorkers(options);
   const { sandbox } = isolationFor(spec, workers);
   const warnings = hasCode && workers.redis === undefined ? checkMachine(spec) : [];
   // A start that only corrects the run needs no solution.
   const solutions = hasCode || options.solution !== undefined ? findSolutions(options.solution, config) : [];
   for (const { path } of solutions) checkHandoutOptions([path], options, config);
-  const continued = saved && (sealed ? { spec, notes: [] } : continuedSpec(spec, settings, hasCode));
+  const continued = saved && continuedSpec(spec, settings, hasCode);
   // This refuses other settings, and another shard.
   if (continued !== undefined) RunFolder.prepare(target.path, continued.spec, { shard });
-  const earlier = before ? withJudgedResults(before.entries, before.document) : [];
-  const forgotten = studentsCalled(options.forget, earlier, before);
+  const intake = { paths, rosters, extensions, sandbox, ...keptStudents(before, options) };
 
   const rulesFor: Submissions['rulesFor'] = (course) => {
     const today = continued ?? gradeSpecFor([course, undefined], settings);
@@ -86,15 +68,7 @@ export function planGrade(paths: readonly string[], target: Target, options: Gra
       ...idleOptions(options, ofRun, { isNew: saved === undefined, hasCode, isAnonymous }),
     ];
     // The term repeats its own warnings about the config.
-    return { spec: ofRun, notes: sealed ? sealedNotes(ofRun, options) : notes, warnings: term ? [] : today.notes };
-  };
-  const intake = {
-    paths,
-    rosters,
-    extensions,
-    sandbox,
-    before: earlier.filter((entry) => !forgotten.includes(entry)),
-    keepingTime: studentsCalled(options.keepTime, earlier, before),
+    return { spec: ofRun, notes, warnings: term ? [] : today.notes };
   };
   return {
     spec,
@@ -103,7 +77,6 @@ export function planGrade(paths: readonly string[], target: Target, options: Gra
     out: { path: target.path, isFresh: options.fresh, shard },
     term,
     before,
-    sealed,
     workers,
     timings: options.timings === undefined ? NO_TIMINGS : readTimings(options.timings),
     // The trial may take a minute, and the error for a mistyped path should not wait for it.
@@ -111,7 +84,7 @@ export function planGrade(paths: readonly string[], target: Target, options: Gra
     trial: { solutions, passedDigest: stored?.solution?.digest },
     secret,
     isAnonymous,
-    notes: [...ofTables, ...(sealed ? [] : ofWorkers)],
+    notes: [...ofTables, ...ofWorkers],
     notesWithoutGo: noEffect(options.race, '--race', 'without a submission in Go'),
     warnings,
     reporter: options.reporter,
@@ -149,52 +122,4 @@ function idleOptions(
     noEffect(options.keepPolicy && isNew, '--keep-policy', 'on a new run'),
     noEffect(options.keepTime && !hasCode, '--keep-time', 'without new code'),
   ].flat();
-}
-
-/** @throws LabsError unless the command only applies the staff's tables to the stored marks. */
-function checkSealed(
-  run: RunFolder,
-  { hasCode, wasAnonymous, isOpen }: Record<'hasCode' | 'wasAnonymous' | 'isOpen', boolean>,
-  { solution, shard, anonymous, roster, extensions, adjustments, forget }: GradeOptions,
-): void {
-  const tablesAlone = 'Adjustments, extensions and a roster without paths still apply, if the command names no code';
-  if (hasCode || solution) run.requireOpen('it takes no more code', tablesAlone);
-  if (run.shard ?? shard) run.requireOpen('its shards cannot go on');
-  if (isOpen && (roster ?? extensions ?? adjustments ?? forget) === undefined) run.requireOpen('it cannot be finished');
-  if (anonymous && !wasAnonymous) run.requireOpen('the names cannot be removed from its results');
-}
-
-function sealedNotes({ labsVersion }: GradeSpec, options: GradeOptions): string[] {
-  const { parts, course, handout, suite, strict, race, machine, realClock } = options;
-  const choosesTests = (parts ?? course ?? handout ?? suite ?? strict ?? race ?? machine ?? realClock) !== undefined;
-  return [
-    ...noEffect(choosesTests, 'an option that chooses tests', 'on a run of another edition'),
-    `labs ${labsVersion} graded this run with other tests, and their marks stand`,
-    'the run keeps its own settings; `labs regrade RUN --recount` applies the config’s late policy',
-  ];
-}
-
-/** Reads the tables that the options name. The notes say how they were understood. */
-function readTables(
-  options: GradeOptions,
-  { assignment, config }: Target,
-  policy: LatePolicy | null,
-): { rosters: Roster[]; extensions: Extensions[]; adjustments: Adjustments[]; notes: string[] } {
-  const rows = assignment === undefined ? undefined : { assignments: assignmentsOf(config), current: assignment };
-  const rosters = (options.roster ?? []).map((file) => readRoster(file, policy, rows));
-  const extensions = (options.extensions ?? []).map((file) => readExtensions(file, policy, rows));
-  const adjustments = (options.adjustments ?? []).map((file) => readAdjustments(file, rows));
-  if (rows === undefined) requireOneAssignment(...[...extensions, ...adjustments].map(({ table }) => table));
-  const notes = [...rosters, ...extensions, ...adjustments].flatMap((table) => table.notes);
-  return { rosters, extensions, adjustments, notes };
-}
-
-/** The students whom an option names, by a pseudonym or by any of their keys. */
-function studentsCalled(
-  names: string | undefined,
-  entries: readonly ClassEntry[],
-  graded: GradedClass | undefined,
-): ClassEntry[] {
-  const shownIds = graded?.document.submissions.map(({ id }) => id) ?? [];
-  return (names?.split(',') ?? []).map((text) => entries[shownIds.indexOf(text)] ?? findStudent(entries, text));
 }

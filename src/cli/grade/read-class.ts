@@ -11,9 +11,9 @@ import {
   withSlowness,
   withStubs,
 } from '../../class/intake/class-code.ts';
-import { collectClass } from '../../class/intake/collect-class.ts';
+import { type CollectOptions, collectClass } from '../../class/intake/collect-class.ts';
 import { takePackages } from '../../class/intake/take-packages.ts';
-import { withAdjustments } from '../../class/people/adjustments.ts';
+import { type Adjustments, withAdjustments } from '../../class/people/adjustments.ts';
 import { requireOneStoredAssignment } from '../../class/people/people-in-table.ts';
 import type { ClassResults } from '../../class/record/class-results.ts';
 import { courseOfSpec, type GradeSpec } from '../../class/record/grade-spec.ts';
@@ -33,52 +33,72 @@ import { orNothing } from '../../submission/or-nothing.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { isPortOf } from '../../testkit/lab-test/lab-test.ts';
 import { endBusy, showBusy, turnBusy } from '../spinner.ts';
-import type { ClassToGrade, GradePlan, Remarks, Submissions } from './grade-plan.ts';
+import type { ClassToGrade, Corrections, GradePlan, Intake, Remarks, Submissions } from './grade-plan.ts';
 import { takeHandout } from './take-handout.ts';
 
 /** Reads the submissions into the plan's folder, and joins them with the students that the run has already. */
 export async function readClass(plan: GradePlan, source: Submissions): Promise<ClassToGrade & Remarks> {
-  const { config, out, sealed } = plan;
+  const { config, out } = plan;
   const { stored, hasCode } = source;
   const codeFolder = join(out.path, 'code');
-  const ofPackages = sealed ? [] : takePackages(config, codeFolder, { keepsResults: (stored?.units.length ?? 0) > 0 });
-  const handout = sealed ? undefined : takeHandout(plan.spec, config, codeFolder);
+  const ofPackages = takePackages(config, codeFolder, { keepsResults: (stored?.units.length ?? 0) > 0 });
+  const handout = takeHandout(plan.spec, config, codeFolder);
   if (hasCode) await showBusy('looking for submissions');
   const collected = await collectClass({
-    ...source.intake,
-    policy: plan.spec.latePolicy,
-    entries: plan.spec.entries,
-    labs: entriesOf(courseOfSpec(plan.spec)),
+    ...collectOptions(plan, source.intake),
     gradedLabs: hasCode ? possibleLabs(plan.spec, source) : undefined,
-    codeFolder,
     layout: handout?.layout,
-    jobs: plan.workers.jobs,
     onProgress: (read, all) => turnBusy(`${read} of ${all} submissions read`),
   }).finally(endBusy);
   const code = new ClassCode(codeFolder);
   const rules = source.rulesFor(plan.spec.handout ? undefined : courseOfClass(collected.entries, code));
   const { spec } = rules;
-  const examined = sealed
-    ? collected.entries
-    : withStubs(withSlowness(collected.entries, code), codeFolder, {
-        spec,
-        before: plan.before?.entries ?? [],
-        courseLabs: entriesOf(config.course),
-      });
-  const adjusted = withAdjustments(examined, source.adjustments, { spec, pseudonyms: idsByPseudonym(out.path) });
-  const { entries } = adjusted;
-  if (spec.assignment === undefined) requireOneStoredAssignment(entries);
-  const { goVersion, notes = [] } = stored && !sealed ? goOfRun(plan, stored, entries) : {};
+  const examined = withStubs(withSlowness(collected.entries, code), codeFolder, {
+    spec,
+    before: plan.before?.entries ?? [],
+    courseLabs: entriesOf(config.course),
+  });
+  const { entries, warnings: ofAdjustments } = adjustedClass(examined, source.adjustments, { spec, out });
+  const { goVersion, notes = [] } = stored ? goOfRun(plan, stored, entries) : {};
   const warnings = [
     ...ofPackages,
     ...collected.warnings,
-    ...adjusted.warnings,
+    ...ofAdjustments,
     ...(hasCode ? hiddenSourceWarnings(entries, codeFolder) : []),
-    ...(sealed ? [] : portsWarnings(spec, entries, code)),
+    ...portsWarnings(spec, entries, code),
     ...rules.warnings,
   ];
-  const remarks = { notes: [...rules.notes, ...notes], warnings: sealed ? [] : warnings, lastWarnings: warnings };
+  const remarks = { notes: [...rules.notes, ...notes], warnings, lastWarnings: warnings };
   return { spec, entries, languages: languagesOf(entries, code), handout, goVersion, ...remarks };
+}
+
+/** Applies the staff's tables to the students of a sealed run. It looks at no code. */
+export async function readCorrections(plan: GradePlan, source: Corrections): Promise<ClassToGrade & Remarks> {
+  const collected = await collectClass(collectOptions(plan, source.intake));
+  const { entries, warnings } = adjustedClass(collected.entries, source.adjustments, plan);
+  const remarks = { notes: source.notes, warnings: [], lastWarnings: [...collected.warnings, ...warnings] };
+  return { spec: plan.spec, entries, languages: [], handout: undefined, goVersion: undefined, ...remarks };
+}
+
+function collectOptions({ spec, out, workers }: GradePlan, intake: Intake): CollectOptions {
+  return {
+    ...intake,
+    policy: spec.latePolicy,
+    entries: spec.entries,
+    labs: entriesOf(courseOfSpec(spec)),
+    codeFolder: join(out.path, 'code'),
+    jobs: workers.jobs,
+  };
+}
+
+function adjustedClass(
+  entries: readonly ClassEntry[],
+  adjustments: readonly Adjustments[],
+  { spec, out }: Pick<GradePlan, 'spec' | 'out'>,
+): ReturnType<typeof withAdjustments> {
+  const adjusted = withAdjustments(entries, adjustments, { spec, pseudonyms: idsByPseudonym(out.path) });
+  if (spec.assignment === undefined) requireOneStoredAssignment(adjusted.entries);
+  return adjusted;
 }
 
 /** The labs that may be graded. In a new run, the class's handouts may still give the parts' numbers another meaning. */

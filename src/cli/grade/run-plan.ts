@@ -20,7 +20,7 @@ import { warnOfOldNode } from '../node-support.ts';
 import { terminalSpinner } from '../spinner.ts';
 import type { ClassToGrade, GradePlan, Remarks } from './grade-plan.ts';
 import { GradeProgress } from './grade-progress.ts';
-import { readClass } from './read-class.ts';
+import { readClass, readCorrections } from './read-class.ts';
 import { takeHandout } from './take-handout.ts';
 import { tryBeforeClass } from './try-before-class.ts';
 import { trySolutions } from './try-solution.ts';
@@ -43,7 +43,7 @@ export async function runPlan(plan: GradePlan): Promise<RunEnd> {
   if (source.kind === 'old run') return runClass(plan, source);
   const placed = { ...plan, out: { path: RunFolder.reserve(out.path, out.isFresh), shard: out.shard } };
   return whileLocked(placed.out.path, async () => {
-    const read = await readClass(placed, source);
+    const read = await (source.kind === 'corrections' ? readCorrections(placed, source) : readClass(placed, source));
     printRemarks(read);
     return runClass(placed, read);
   });

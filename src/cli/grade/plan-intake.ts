@@ -1,0 +1,78 @@
+// The staff's tables and the students that a run has already, which the plans of open and sealed runs share.
+
+import { existsSync } from 'node:fs';
+import { withJudgedResults } from '../../class/grades/judged-results.ts';
+import type { GradedClass } from '../../class/grades/mark-changes.ts';
+import { type Adjustments, readAdjustments } from '../../class/people/adjustments.ts';
+import { type Extensions, readExtensions } from '../../class/people/extensions.ts';
+import { findStudent } from '../../class/people/find-student.ts';
+import { requireOneAssignment } from '../../class/people/people-in-table.ts';
+import { type Roster, readRoster } from '../../class/people/roster.ts';
+import type { ClassResults } from '../../class/record/class-results.ts';
+import type { LatePolicy } from '../../class/record/grade-spec.ts';
+import type { ClassEntry } from '../../class/record/journal-record.ts';
+import { classIn, resultsIn } from '../../class/run/graded-class.ts';
+import type { RunFolder } from '../../class/run/run-folder.ts';
+import { assignmentsOf } from '../../config/assignments.ts';
+import type { Target } from './find-target.ts';
+import type { GradeOptions } from './grade-options.ts';
+import type { Intake } from './grade-plan.ts';
+
+interface Tables {
+  rosters: Roster[];
+  extensions: Extensions[];
+  adjustments: Adjustments[];
+  /** True if a roster gives the path of somebody's code. */
+  hasPaths: boolean;
+  /** They say how the tables were understood. */
+  notes: string[];
+}
+
+/** The class that a run has before the command. */
+interface StoredClass {
+  stored: ClassResults | undefined;
+  before: GradedClass | undefined;
+  wasAnonymous: boolean;
+}
+
+/** Reads the tables that the options name. */
+export function readTables(options: GradeOptions, { assignment, config }: Target, policy: LatePolicy | null): Tables {
+  const rows = assignment === undefined ? undefined : { assignments: assignmentsOf(config), current: assignment };
+  const rosters = (options.roster ?? []).map((file) => readRoster(file, policy, rows));
+  const extensions = (options.extensions ?? []).map((file) => readExtensions(file, policy, rows));
+  const adjustments = (options.adjustments ?? []).map((file) => readAdjustments(file, rows));
+  if (rows === undefined) requireOneAssignment(...[...extensions, ...adjustments].map(({ table }) => table));
+  const notes = [...rosters, ...extensions, ...adjustments].flatMap((table) => table.notes);
+  const hasPaths = rosters.some(({ entries }) => entries.some(({ path }) => path));
+  return { rosters, extensions, adjustments, hasPaths, notes };
+}
+
+export function storedClassIn(saved: RunFolder | undefined): StoredClass {
+  const stored = saved && existsSync(saved.journalPath) ? resultsIn(saved) : undefined;
+  const before = saved && stored && classIn(saved, stored);
+  const wasAnonymous = before?.entries.some(({ id }, place) => id !== before.document.submissions[place]?.id) ?? false;
+  return { stored, before, wasAnonymous };
+}
+
+/** The students who stay in the run, and those of them who keep their time. */
+export function keptStudents(
+  before: GradedClass | undefined,
+  { forget, keepTime }: GradeOptions,
+): Pick<Intake, 'before' | 'keepingTime'> {
+  const earlier = before ? withJudgedResults(before.entries, before.document) : [];
+  const forgotten = studentsCalled(forget, earlier, before);
+  return {
+    before: earlier.filter((entry) => !forgotten.includes(entry)),
+    keepingTime: studentsCalled(keepTime, earlier, before),
+  };
+}
+
+/** The students whom an option names, by a pseudonym or by any of their keys. */
+function studentsCalled(
+  names: string | undefined,
+  entries: readonly ClassEntry[],
+  graded: GradedClass | undefined,
+): ClassEntry[] {
+  const shownIds = graded?.document.submissions.map(({ id }) => id) ?? [];
+  return (names?.split(',') ?? []).map((text) => entries[shownIds.indexOf(text)] ?? findStudent(entries, text));
+}
