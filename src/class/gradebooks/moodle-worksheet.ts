@@ -1,4 +1,5 @@
 import { peopleIn } from '../people/people-in-table.ts';
+import { withoutUnmarkedFeedback } from '../record/migration.ts';
 import { lettersOf } from '../tables/columns.ts';
 import { answerIn, numberIn, type Table } from '../tables/table.ts';
 import { moodleFeedback } from './feedback.ts';
@@ -67,6 +68,6 @@ function withFeedback(comment: string, feedback: string): string {
   // The outermost lines count, because a submission's error message may imitate them.
   const [from, to] = [comment.indexOf(BEGINNING), comment.lastIndexOf(END)];
   if (from >= 0 && to > from) return comment.slice(0, from) + ours + comment.slice(to + END.length);
-  // Up to 0.8.0, the feedback had no such lines.
-  return comment === '' || comment === html ? ours : `${comment}<br><br>${ours}`;
+  const ofStaff = withoutUnmarkedFeedback(comment, html);
+  return ofStaff === '' ? ours : `${ofStaff}<br><br>${ours}`;
 }

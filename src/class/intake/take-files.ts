@@ -9,6 +9,7 @@ import { signsFor } from '../../submission/find-submission.ts';
 import type { Sign } from '../../submission/submission.ts';
 import { type LabEntry, withFoundations } from '../../testkit/lab-test/lab-entry.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
+import { keptUpload } from '../record/migration.ts';
 import { archiveEnding } from './archive/extract-archive.ts';
 import type { FoundSubmission, Upload } from './found-submission.ts';
 import { readInSandbox } from './read-in-sandbox.ts';
@@ -76,13 +77,11 @@ export async function takeFiles(
     };
     const read = await readInSandbox(upload, sandbox);
     const { leftOut, handouts, commit, absentCode = [], outsideModules = [] } = read;
-    // Up to 0.5.0 a run kept only the files that are graded. The same upload must not become a new one.
+    const own = inOrder(withoutPlatformFiles(read.files));
     const graded = layout && inOrder(gradedFiles(read.files, layout));
-    const older = before.find((entry) => entry.digest === graded?.digest && entry.changedFiles === undefined);
-    // Up to 0.9.0 it kept the platform's files, too.
-    const own = before.some((entry) => entry.digest === read.digest) ? read : inOrder(withoutPlatformFiles(read.files));
-    const { files, digest } = graded && older ? graded : own;
-    const isArranged = read.isArranged || older?.isArranged;
+    const { kept, partial } = keptUpload({ own, whole: read, graded }, before);
+    const { files, digest } = kept;
+    const isArranged = read.isArranged || partial?.isArranged;
     const testFiles = read.testFiles ?? testFilesIn(files);
     storeFiles(files, join(codeFolder, digest));
     return {
@@ -92,7 +91,7 @@ export async function takeFiles(
       ...(commit && { commit: { ...commit, ...(built && !layout && { labs: built }) } }),
       ...(absentCode.length > 0 && { absentCode }),
       ...(outsideModules.length > 0 && { outsideModules }),
-      ...(layout && !older && { changedFiles: changedFiles(files, layout) }),
+      ...(layout && !partial && { changedFiles: changedFiles(files, layout) }),
       ...(testFiles.length > 0 && { testFiles }),
       ...(isArranged && { isArranged }),
       ...(isFromPossibleDownload && { isFromPossibleDownload }),

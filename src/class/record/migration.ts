@@ -1,5 +1,5 @@
 /**
- * The only file that knows the older forms of a run folder. It gives their contents today's form, in memory.
+ * The only file that knows the older forms of a run folder and of an export. It gives their contents today's form, in memory.
  * `src/class/README.md` lists the formats. All folders of an older format are sealed.
  */
 import { UNNAMED_COURSE } from '../../labs/courses/registry.ts';
@@ -60,6 +60,37 @@ function migratedEntries(entries: readonly StoredEntry[]): ClassEntry[] {
     // Format 2 has only the time of the last submission that was replaced.
     ...(replacedAtMs !== undefined && !entry.replaced && { replaced: [{ digest: '', times: [replacedAtMs] }] }),
   }));
+}
+
+/** The selections of an upload's files that a run may have kept. */
+interface UploadForms<Files> {
+  /** What a run keeps today. */
+  own: Files;
+  /** Also the files that the platform has added. */
+  whole: Files;
+  /** Only the files that are laid over the handout; undefined without a handout. */
+  graded: Files | undefined;
+}
+
+/**
+ * The form in which a run knows an upload already, or else today's. The same upload must not become a new submission.
+ *
+ * @returns also the stored entry if the run has only the graded files. These do not show what the student has changed or arranged.
+ */
+export function keptUpload<Files extends { digest: string }>(
+  { own, whole, graded }: UploadForms<Files>,
+  before: readonly ClassEntry[],
+): { kept: Files; partial?: ClassEntry } {
+  // Up to 0.5.0, a run kept only the files that are graded.
+  const partial = before.find(({ digest, changedFiles }) => digest === graded?.digest && changedFiles === undefined);
+  if (graded && partial) return { kept: graded, partial };
+  // Up to 0.9.0, it kept the platform's files, too.
+  return { kept: before.some(({ digest }) => digest === whole.digest) ? whole : own };
+}
+
+/** What the staff have written in a comment in Moodle that lacks the lines around our feedback. Up to 0.8.0, there were no such lines. */
+export function withoutUnmarkedFeedback(comment: string, feedback: string): string {
+  return comment === feedback ? '' : comment;
 }
 
 /** The contents of a `grades.json`. They have not been checked yet, so anything that is malformed stays as it is. */
