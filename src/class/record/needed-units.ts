@@ -1,3 +1,5 @@
+// Which of a test's seeds count, and which of them still have to run.
+
 import { countedSeeds, needsRun, untilLost } from '../../verdict/repeats.ts';
 import { judgeSeed } from '../../verdict/test-rulings.ts';
 import type { ClassResults } from './class-results.ts';
