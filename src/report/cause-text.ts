@@ -8,14 +8,14 @@ import { belowHeadline, headlineOf } from '../execution/go-test/headline-of.ts';
 import { joinToken } from '../execution/token.ts';
 import { placesIn } from '../submission/stack-map.ts';
 import { hasRunLines } from '../testkit/lab-test/excerpt.ts';
-import { splitAdvice, splitShortRun } from '../testkit/lab-test/failure.ts';
+import { splitAdvice } from '../testkit/lab-test/failure.ts';
 import { wasStopped } from '../testkit/lab-test/only-repeats.ts';
 import { PANIC_TITLE, TEST_PASSES } from '../testkit/lab-test/test-run.ts';
 import { raisedAt, showScenarioLine } from '../testkit/lab-test/user-scenario.ts';
 import { type Cause, labelOf, sentenceOf } from './causes.ts';
 import type { FailureReport } from './document.ts';
 import { LAST_START } from './excerpt-paragraphs.ts';
-import { findingWords } from './findings.ts';
+import { findingWords, metInText } from './findings.ts';
 import { failsWithHolds } from './judgement.ts';
 import { type Fact, factsIn, unlistedRule } from './losses.ts';
 import { placeText } from './place-text.ts';
@@ -45,6 +45,7 @@ const ROW_ORDERS: Readonly<Record<string, number>> = {
   'short run': 2,
   actual: 1,
   fails: 1,
+  test: 1,
   tests: 1,
   points: 1,
   hint: 3,
@@ -229,8 +230,7 @@ export function causeRows(cause: Cause): Fact[] {
 }
 
 function ownRows(cause: Cause): Fact[] {
-  const { rootCause, kind, message, expected, conditions, layer, hint, scenario } = cause.failure;
-  const [actual, story] = splitShortRun(cause.failure.actual);
+  const { rootCause, kind, message, expected, actual, shortRun, conditions, layer, hint, scenario } = cause.failure;
   const isOriginal = cause.failure.property === TEST_PASSES;
   const isKnown = rootCause?.mistake !== undefined;
   const isRepeated = isOriginal && shownLine(headlineOf(actual)).startsWith(message.slice(0, HEADLINE_CHARS));
@@ -244,13 +244,13 @@ function ownRows(cause: Cause): Fact[] {
     ...(!isTold && (isObvious || expected === '' ? { details: seen } : { expected, actual: seen })),
     where: isOriginal ? testersPlaces(cause.failure) : undefined,
     scenario: scenario && !(rootCause && raisedAt(cause.failure)) ? showScenarioLine(scenario) : undefined,
-    'short run': story,
+    'short run': shortRun,
     when: conditions,
     layer,
     hint: isKnown ? rootCause.rule : hint,
     ...(cause.severity === 'error'
       ? { [labelOf(cause) === 'note' ? 'tests' : 'fails']: failsText(cause) }
-      : { points: `none are lost: ${findingWords(cause.failure)}` }),
+      : { test: metInText(cause.tests), points: `none are lost: ${findingWords(cause.failure)}` }),
   });
 }
 
@@ -272,9 +272,9 @@ function testersPlaces({ stack, rootCause }: FailureReport): string {
   return [...ofTest, ...ofPanic].join('\n').trim();
 }
 
-/** `fails 2 tests`; nothing for a warning. */
-export function reachOf(cause: Cause): string | undefined {
-  if (cause.severity === 'warning') return undefined;
+/** `fails 2 tests`, or for a warning `in 2A/re-election`. */
+export function reachOf(cause: Cause): string {
+  if (cause.severity === 'warning') return `in ${metInText(cause.tests)}`;
   const tests = testsText(cause.outcomes.length);
   return labelOf(cause) === 'note' ? `${tests} could not be judged` : `fails ${tests}`;
 }

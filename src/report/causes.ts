@@ -1,13 +1,11 @@
 import { known } from '../base/assert.ts';
 import { compareRanks } from '../base/compare-ranks.ts';
-import { groupsOf } from '../base/group-by.ts';
 import { placesIn } from '../submission/stack-map.ts';
-import { NO_DATA_RACE } from '../testkit/lab-test/data-races.ts';
-import { signatureOf } from '../testkit/lab-test/signature.ts';
 import { PANIC_TITLE } from '../testkit/lab-test/test-run.ts';
 import type { FailureReport, FindingReport, ReportDocument, TestReport } from './document.ts';
-import { findingsOf } from './findings.ts';
+import { findingsOf, testsOf } from './findings.ts';
 import { type JudgedTest, judge } from './judgement.ts';
+import { type Failing, groupByError, repeatsError } from './same-error.ts';
 import { outcomesOf, type TestOutcome } from './test-outcome.ts';
 import { passesCourse } from './verdicts.ts';
 
@@ -25,7 +23,7 @@ export type Cause = {
       /** The failure of the course's own test, if `run` is another run that adds lines to it. */
       course?: Pick<Failed, 'run' | 'failure'> | undefined;
     }
-  /** `tests` are the ids of the tests that have met it. */
+  /** `tests` are the ids of the tests that have met it, beginning with that of `run`. */
   | { severity: 'warning'; failure: FindingReport; tests: string[] }
 );
 
@@ -60,7 +58,7 @@ export function causesOf(document: ReportDocument): Cause[] {
     .tests.filter(({ course }) => course?.verdict === 'failed')
     .reduce(withCourseFailure, all)
     .sort((a, b) => compareRanks(rankOf(a), rankOf(b)));
-  const errors = grouped(failed).map((group): Cause => {
+  const errors = groupByError(failed).map((group): Cause => {
     const clearest = clearestOf(group);
     const { outcome, run, failure } = clearest;
     const failing = [clearest, ...group].filter((each) => each.failsCourse);
@@ -71,21 +69,11 @@ export function causesOf(document: ReportDocument): Cause[] {
     const failsCourse = ofCourse.length > 0 ? ofCourse : undefined;
     return { severity: 'error', run, failure, outcomes: [outcome, ...new Set(others)], failsCourse, course };
   });
-  const repeatsError = ({ failure }: Member) =>
-    failed.some(
-      (error) =>
-        likenessOf(error.failure, error.run) === likenessOf(failure) &&
-        [undefined, placeOf(error)].includes(placeOf({ failure })),
-    );
-  const warnings = grouped(findingsOf(runs).map(({ finding, tests }) => ({ failure: finding, tests })))
-    .filter((group) => !group.some(repeatsError))
+  const warnings = findingsOf(runs)
+    .filter((group) => !group.some((warning) => failed.some((error) => repeatsError(warning, error))))
     .map((group): Cause => {
-      const { failure } = clearestOf(group);
-      const run = known(
-        runs.find(({ findings }) => findings?.includes(failure)),
-        'run of a finding',
-      );
-      return { severity: 'warning', run, failure, tests: [...new Set(group.flatMap(({ tests }) => tests))] };
+      const clearest = clearestOf(group);
+      return { severity: 'warning', ...clearest, tests: testsOf(clearest, group) };
     });
   return [...errors, ...warnings];
 }
@@ -145,57 +133,20 @@ interface Failed {
   original?: Failed;
 }
 
-interface Member {
-  failure: FailureReport & { key?: string };
-  run?: TestReport;
-  failsCourse?: boolean;
-}
-
-/** Joins equal observations, and keeps the order. Different proved places stay apart, and then so does a failure without one. */
-function grouped<Each extends Member>(all: readonly Each[]): Each[][] {
-  // A warning's key tells apart what has no rule of its own, such as two filters of a scenario.
-  const kindOf = ({ failure, run }: Member) => (!isRace(failure) && failure.key) || likenessOf(failure, run);
-  const places = new Map(
-    groupsOf(all, kindOf).map((alike) => [
-      kindOf(alike[0]),
-      new Set(alike.flatMap((each) => placeOf(each) ?? [])).size,
-    ]),
-  );
-  return groupsOf(all, (each) => `${kindOf(each)} ${places.get(kindOf(each)) === 1 ? '' : placeOf(each)}`);
-}
-
-/** A race is about its variable, whichever lines have met there. */
-function placeOf({ failure }: Member): string | undefined {
-  const { place } = failure.rootCause ?? {};
-  return place && !isRace(failure) ? `${place.file}:${place.line}` : undefined;
-}
-
-function isRace({ property }: FailureReport): boolean {
-  return property === NO_DATA_RACE;
-}
-
-/** Equal for failures with the same rule and observation. The compiler's output is one, however many labs it concerns. */
-export function likenessOf(failure: FailureReport, run?: TestReport): string {
-  const { kind, rule, observed, cause, actual, layer, rootCause } = failure;
-  if (kind === 'build') return actual;
-  if (isRace(failure)) return rootCause?.keys.at(-1) ?? signatureOf(failure);
-  // In a run with another schedule, the stack of a broken property only tells where a goroutine happened to be held.
-  const isOfHold = run?.strategy !== undefined && kind !== 'crash' && !cause;
-  const signature = signatureOf(isOfHold ? { ...failure, stack: '' } : failure);
-  return JSON.stringify([rule, (kind !== 'crash' && observed) || signature, layer]);
-}
+type Member = Failing & { run: TestReport; failsCourse?: boolean };
 
 /** The simplest of those of which most is known. A failure of the course's tests stays ahead of ours. */
 function clearestOf<Each extends Member>(group: readonly Each[]): Each {
-  const rankOf = ({ failure: { rootCause }, run, failsCourse }: Member) => [
+  const rankOf = ({ failure: { rootCause, layer }, run, failsCourse }: Member) => [
     Number(!rootCause?.place),
     Number(!rootCause?.mistake),
+    Number(layer === undefined),
     Number(!rootCause?.lines.length),
     Number(!rootCause?.place && !rootCause?.lastMoments),
     Number(!failsCourse),
-    run?.faultCount ?? 0,
+    run.faultCount ?? 0,
     // A wrong step or a place is as clear in any run.
-    rootCause?.isExamined && !rootCause.place ? (run?.events ?? 0) : Number.MAX_SAFE_INTEGER,
+    rootCause?.isExamined && !rootCause.place ? run.events : Number.MAX_SAFE_INTEGER,
   ];
   return known(group.toSorted((a, b) => compareRanks(rankOf(a), rankOf(b)))[0], 'member of a group');
 }

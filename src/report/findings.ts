@@ -1,12 +1,12 @@
 import type { FindingReason } from '../testkit/lab-test/finding.ts';
 import { partOf } from '../testkit/lab-test/lab-test.ts';
 import type { FindingReport, TestReport } from './document.ts';
+import { groupByError } from './same-error.ts';
 
-/** A finding, with the tests that have met it. */
+/** A finding, and the run that has met it. */
 export interface MetFinding {
-  finding: FindingReport;
-  /** Ids, beginning with that of the test whose finding is shown. */
-  tests: [string, ...string[]];
+  failure: FindingReport;
+  run: TestReport;
 }
 
 /** The reason why a finding costs no points. Reports for people call every finding a warning. */
@@ -31,23 +31,33 @@ export function findingWords({ reason, rule }: { reason: FindingReason; rule?: s
 /** One bug may break several rules. */
 const SUSPICIONS_MAX = 2;
 
-/** The findings of some runs, each cause once. A failure says more than a suspicion in the same part. */
-export function findingsOf(runs: readonly TestReport[]): MetFinding[] {
-  const met = new Map<string, MetFinding>();
+/** The findings of some runs, with a group for each warning. A failure says more than a suspicion in the same part. */
+export function findingsOf(runs: readonly TestReport[]): [MetFinding, ...MetFinding[]][] {
   const failed = new Set(
     runs.filter(({ status }) => !['passed', 'inconclusive', 'skipped'].includes(status)).map(({ id }) => partOf(id)),
   );
-  let suspicions = 0;
-  for (const { id, failure, findings = [] } of runs) {
-    for (const finding of findings) {
-      // The run went on to fail for the same property, so this warning would repeat its error.
-      if (finding.reason === 'further check' && finding.property === failure?.property) continue;
-      const isNewSuspicion = finding.reason === 'suspicion' && !met.has(finding.key);
-      if (isNewSuspicion && (failed.has(partOf(id)) || ++suspicions > SUSPICIONS_MAX)) continue;
-      const known = met.get(finding.key);
-      if (known === undefined) met.set(finding.key, { finding, tests: [id] });
-      else if (!known.tests.includes(id)) known.tests.push(id);
-    }
-  }
-  return [...met.values()];
+  const all = runs.flatMap((run) => (run.findings ?? []).map((failure) => ({ failure, run })));
+  const telling = all.filter(({ failure: { reason, property }, run }) =>
+    // A run that went on to fail for the same property has an error that says the same.
+    reason === 'further check'
+      ? property !== run.failure?.property
+      : reason !== 'suspicion' || !failed.has(partOf(run.id)),
+  );
+  const groups = groupByError(telling);
+  const surplus = groups
+    .filter((group) => group.every(({ failure }) => failure.reason === 'suspicion'))
+    .slice(SUSPICIONS_MAX);
+  return groups.filter((group) => !surplus.includes(group));
+}
+
+/** `2A/re-election and 2 more tests`, for the ids of the tests that have met a warning. */
+export function metInText([first, ...others]: readonly string[]): string {
+  return others.length === 0
+    ? `${first}`
+    : `${first} and ${others.length} more ${others.length === 1 ? 'test' : 'tests'}`;
+}
+
+/** The ids of the tests that have met a warning, beginning with that of `shown`. */
+export function testsOf(shown: MetFinding, group: readonly MetFinding[]): string[] {
+  return [...new Set([shown, ...group].map(({ run }) => run.id))];
 }

@@ -2,7 +2,8 @@ import { compareRanks } from '../../base/compare-ranks.ts';
 import { groupBy, groupsOf } from '../../base/group-by.ts';
 import { showNumber } from '../../base/show-number.ts';
 import type { TestReport } from '../../report/document.ts';
-import { type Account, accountOf, errorKey, STUB } from '../../report/losses.ts';
+import { type Account, accountOf, STUB } from '../../report/losses.ts';
+import { groupByError } from '../../report/same-error.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import {
   isDecided,
@@ -181,10 +182,15 @@ function lossesOfTests(grade: SubmissionGrade): Loss[] {
     };
     const account =
       kind === 'error' && run && failure ? accountOf(run, failure) : { headline: headlines[kind], facts: [] };
-    const key = kind === 'error' && failure ? errorKey(failure) : kind;
-    return { kind, key, own: { ...account, test, points: test.isOptional ? 0 : lack, run } };
+    return { kind, own: { ...account, test, points: test.isOptional ? 0 : lack, run } };
   });
-  return groupsOf(lost, ({ key }) => key).map((group) => {
+  const errors = groupByError(
+    lost.flatMap(({ kind, own: { test, run } }) =>
+      kind === 'error' && run?.failure ? { test, run, failure: run.failure } : [],
+    ),
+  );
+  const errorOf = (test: TestGrade) => errors.findIndex((group) => group.some((each) => each.test === test));
+  return groupsOf(lost, ({ kind, own }) => `${kind} ${errorOf(own.test)}`).map((group) => {
     const tests = group.map(({ own }) => own).sort((a, b) => byUse(a.run, b.run));
     const points = sumPoints(tests.map((each) => each.points));
     return { kind: group[0].kind, points, headline: tests[0]?.headline ?? '', tests };

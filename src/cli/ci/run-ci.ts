@@ -19,7 +19,7 @@ import { originsFor } from '../../plan/scenarios/origins.ts';
 import { openWorkspace, type Workspace } from '../../plan/workspace.ts';
 import { asideLines, leftOutIn } from '../../report/asides.ts';
 import { baseSections } from '../../report/base-sections.ts';
-import { causeHeading, causeText } from '../../report/cause-text.ts';
+import { causeHeading, causeText, reachOf } from '../../report/cause-text.ts';
 import { type Cause, causesOf } from '../../report/causes.ts';
 import { luckText, tallyLine } from '../../report/closing-lines.ts';
 import { keepTests, withoutWithheld } from '../../report/combine-documents.ts';
@@ -258,7 +258,7 @@ function stubsOf({ tests, standIns, workspace, settings }: Plan): { ids: string[
 
 /** What does not fail the job gets one line. The summary has the rest. */
 function causeInLog(cause: Cause, { document, required }: Outcome): string {
-  if (cause.severity === 'warning') return causeHeading(cause, chalk);
+  if (cause.severity === 'warning') return causeHeading(cause, chalk, undefined, `(${reachOf(cause)})`);
   if (!cause.outcomes.some(({ id }) => required.has(id)))
     return causeHeading(cause, chalk, undefined, `(in ${cause.run.id}, which may fail)`);
   const { replay, kind } = cause.failure;

@@ -25,10 +25,11 @@ function lines(test: TestOutcome, position: number): string[] {
 /** Lines of YAML. Every JSON string is also a YAML string of one line. */
 function diagnostics(test: TestOutcome): string[] {
   const { failure, seed, digest } = test.shown;
-  const { property, expected, actual, replay } = failure ?? {};
+  const { property, expected, actual, shortRun, replay } = failure ?? {};
   const severity = test.verdict === 'failed' ? 'fail' : 'error';
   const ofRun = { message: outcomeLine(test), severity, points: test.points, seed, digest };
-  const facts = failure === null ? ofRun : { ...ofRun, property, expected, actual, replay };
+  const facts =
+    failure === null ? ofRun : { ...ofRun, property, expected, actual, ...(shortRun && { shortRun }), replay };
   return Object.entries(facts).map(([key, value]) => `  ${key}: ${JSON.stringify(value)}`);
 }
 

@@ -58,7 +58,7 @@ function laterCauses(causes: readonly Cause[], paint: ChalkInstance, columns: nu
   const shown = columns === undefined ? causes : causes.slice(0, errors + WARNINGS_MAX);
   const lines = shown.slice(1).map((cause, place) => {
     const command = cause.run.realClock === undefined ? `labs explain ${place + 2}` : [];
-    const aside = [reachOf(cause) ?? [], command].flat().join('; ');
+    const aside = [reachOf(cause), command].flat().join('; ');
     return causeHeading(cause, paint, columns, `(${aside})`);
   });
   const left = causes.length - shown.length;

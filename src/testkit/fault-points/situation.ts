@@ -1,6 +1,5 @@
 import type { Lab } from '../lab-test/define-test.ts';
-import type { ShortRun, ShortRuns } from '../lab-test/lab-test.ts';
-import { withStory } from '../search/define-search.ts';
+import type { PreparedTest, ShortRun, ShortRuns } from '../lab-test/lab-test.ts';
 
 const LIMITS = { virtualMs: 300_000 };
 
@@ -9,6 +8,13 @@ export function situation<LabScenario>(
   lab: Lab<LabScenario>,
   scenario: { what: string } & Pick<ShortRun, 'property'> & NoInfer<LabScenario>,
 ): ShortRuns {
-  const prepare = withStory(scenario.what, (world) => lab.prepare(world, scenario));
+  const prepare: ShortRun['prepare'] = (world) => {
+    const prepared = lab.prepare(world, scenario);
+    const run: PreparedTest['run'] = (phase) => {
+      phase.story = scenario.what;
+      return prepared.run(phase);
+    };
+    return { ...prepared, run };
+  };
   return () => [{ prepare, property: scenario.property, limits: LIMITS }];
 }

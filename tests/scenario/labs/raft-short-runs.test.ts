@@ -27,7 +27,7 @@ test('a restart shows an unsaved entry, without the invariant that reads message
   const variation = { waived: ['raft.persist-before-reply'] };
   const failure = await failureIn(restartRuns(persistence, LOG_CHANGES), labBug('R69').patches, variation);
   expect(failure?.property).toBe('state machine safety');
-  expect(failure?.actual).toContain('a follower replaces an entry, so that its log keeps its length, and restarts');
+  expect(failure?.shortRun).toContain('a follower replaces an entry, so that its log keeps its length, and restarts');
 });
 
 test('the RPCs to delay are learned, whatever their names', async () => {
@@ -39,7 +39,7 @@ test('the RPCs to delay are learned, whatever their names', async () => {
   expect(await failureIn(series, renamed)).toBeNull();
   const failure = await failureIn(series, [...renamed, ...labBug('R70').patches]);
   expect(failure?.property).toBe('followers catch up');
-  expect(failure?.actual).toMatch(/of Catchup from (server \d) to server \d is delayed while \1 takes a snapshot/);
+  expect(failure?.shortRun).toMatch(/of Catchup from (server \d) to server \d is delayed while \1 takes a snapshot/);
 });
 
 test('a delayed reply shows a matchIndex that is taken from the present log', async () => {
@@ -60,12 +60,12 @@ test('a rule that is broken without harm is followed up', async () => {
   });
   const failure = await failureIn(() => [reElection], labBug('R68').patches);
   expect(failure?.property).toBe('state machine safety');
-  expect(failure?.actual).toContain('a step seems to break a rule of the paper');
+  expect(failure?.shortRun).toContain('a step seems to break a rule of the paper');
 });
 
 test('a failure in a situation says what happened there', async () => {
   const { failure } = await runReference(definedTest(labBug('R65').scenario), labBug('R65').patches);
-  expect(failure?.actual).toContain('in one of the test’s short runs: the test splits a cluster of four servers');
+  expect(failure?.shortRun).toContain('the test splits a cluster of four servers');
 });
 
 test('with delayed messages an invariant gives a verdict, and a conclusion of the test does not', async () => {

@@ -1,6 +1,5 @@
 import { leaderElection, stateMachineSafety } from '../../../contract/raft.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
-import { SHORT_RUN } from '../../../testkit/lab-test/failure.ts';
 import type { FinalPhase } from '../../../testkit/lab-test/final-phase.ts';
 import type { ShortRun } from '../../../testkit/lab-test/lab-test.ts';
 import { Counterexamples } from '../../../testkit/search/counterexamples/counterexamples.ts';
@@ -74,7 +73,7 @@ export class RaftRun {
   /** Adds a clause to the story that a failure shows. */
   tell(clause: string): void {
     this.#story.push(clause);
-    this.#phase.note = `${SHORT_RUN}${this.#story.join('; ')}`;
+    this.#phase.story = this.#story.join('; ');
   }
 
   /** Gives a server commands without waiting for them, if the part has any. */

@@ -1,4 +1,3 @@
-import { SHORT_RUN } from '../../../testkit/lab-test/failure.ts';
 import type { FinalPhase } from '../../../testkit/lab-test/final-phase.ts';
 import type { ShortRun, ShortRuns } from '../../../testkit/lab-test/lab-test.ts';
 import type { RaftCluster } from '../cluster.ts';
@@ -33,7 +32,7 @@ export function situationRun(features: Features, situation: Situation): ShortRun
   const short = shortRun(features, servers, async ({ cluster, phase }) => {
     const stages: Stages = {
       begin(what) {
-        phase.note = `${SHORT_RUN}${what}`;
+        phase.story = what;
       },
       draw: (quantity, range) => phase.draw(quantity, range),
       deck: (choices) => phase.deck(choices),

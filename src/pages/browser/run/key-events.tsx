@@ -42,6 +42,7 @@ export function KeyEvents({ page }: { page: PageState }) {
           Answer: answer?.seen,
           Expected: failure.expected,
           Actual: failure.actual,
+          'Short run': failure.shortRun,
           Scenario: failure.scenario && showScenarioLine(failure.scenario),
         }).map(
           ([name, text]) =>

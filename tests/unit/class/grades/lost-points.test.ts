@@ -4,6 +4,7 @@ import { lossesOf } from '../../../../src/class/grades/adjusted-points.ts';
 import { openReviews } from '../../../../src/class/grades/open-reviews.ts';
 import { heatMap } from '../../../../src/class/pages/class-page.ts';
 import { classPages } from '../../../../src/class/pages/class-pages.ts';
+import { submissionPage } from '../../../../src/class/pages/submission-page.ts';
 import { warningsOf } from '../../../../src/report/losses.ts';
 import { findFormat, renderReport } from '../../../../src/report/registry.ts';
 import { TEST_PASSES } from '../../../../src/testkit/lab-test/test-run.ts';
@@ -44,7 +45,7 @@ test.each([
   [{ observed: 'no-leader' }, 2],
   [{ kind: 'crash' }, 2],
   [{ rule: 'raft.agreement' }, 2],
-  [{ rootCause: { keys: [], lines: [], place: { file: 'raft.ts', line: 7, column: 1 } } }, 2],
+  [{ rootCause: { keys: [], lines: [], place: { file: 'raft.ts', line: 7, column: 1 } } }, 1],
 ])('a second failure with %j makes %i errors', (facts, count) => {
   const grade = gradeOf(failing({ observed: 'two-leaders' }));
   Object.assign(grade.report.parts[0].tests.at(-1).failure, facts);
@@ -52,12 +53,29 @@ test.each([
 });
 
 test.each([
-  ['panic: nil map\nin one of the test’s short runs: a crash', 1],
-  ['panic: divide by zero', 2],
-])('after a crash, a second one with %j makes %i errors', (actual, count) => {
-  const grade = gradeOf(failing({ kind: 'crash', actual: 'panic: nil map' }));
-  grade.report.parts[0].tests.at(-1).failure.actual = actual;
+  [{ message: 'index 9 of 8, at 12:00:07', actual: 'panic: index 9 of 8' }, 1],
+  [{ stack: ['at commit (raft.go:80)'] }, 2],
+])('after a crash, a second one with %j makes %i errors', (facts, count) => {
+  const grade = gradeOf(failing({ kind: 'crash', actual: 'panic: index 3 of 2', stack: 'at apply (raft.go:7)' }));
+  Object.assign(grade.report.parts[0].tests.at(-1).failure, facts);
   expect(lossesOf(grade)).toHaveLength(count);
+});
+
+test('a short run is described in place of the test’s title', () => {
+  const pageOf = (facts) => submissionPage(gradeOf(failing(facts)), classOf([]));
+  const { title } = PART.tests[0];
+  expect(pageOf({})).toContain(`</span> ${title}`);
+  expect(pageOf({ shortRun: 'the worker stalls' })).toContain('<dt>short run</dt><dd>the worker stalls');
+  expect(pageOf({ shortRun: 'the worker stalls' })).not.toContain(`</span> ${title}`);
+});
+
+test('a warning names its tests, and has the facts of an error', () => {
+  const [{ failure }] = gradeOf({ fate: fails }).report.parts[0].tests;
+  const findings = [{ ...failure, kind: 'crash', stack: ['at apply (raft.go:7)'], reason: 'after Kill', key: 'a' }];
+  const runs = gradeOf({ fate: () => 'passed' }).report.parts[0].tests.map((each) => ({ ...each, findings }));
+  expect(warningsOf(runs).map(({ facts }) => Object.fromEntries(facts))).toMatchObject([
+    { test: '2A/initial-election and 1 more test', actual: failure.actual, stack: 'at apply (raft.go:7)' },
+  ]);
 });
 
 test.each([

@@ -1,0 +1,64 @@
+// Which failures count as one error. Every view groups them here, so that all show the same errors.
+
+import { groupBy, groupsOf } from '../base/group-by.ts';
+import { NO_DATA_RACE } from '../testkit/lab-test/data-races.ts';
+import { signatureOf } from '../testkit/lab-test/signature.ts';
+import type { FailureReport, TestReport } from './document.ts';
+
+/** A failure or a warning, and its run. */
+export interface Failing {
+  failure: FailureReport & { key?: string };
+  run: Pick<TestReport, 'strategy'>;
+}
+
+/**
+ * Groups failures by their rule, their kind of observation and their place, and keeps the order. A message never counts, because
+ * it has the indices and times of one run. Only some runs are examined for a place, so a failure without one joins those
+ * that look like it, unless these have several places.
+ */
+export function groupByError<Each extends Failing>(all: readonly Each[]): [Each, ...Each[]][] {
+  const looksOf = (each: Failing) => JSON.stringify([kindOf(each), crashLineOf(each)]);
+  const places = new Map(
+    [...groupBy(all, looksOf)].map(([looks, alike]) => [looks, new Set(alike.flatMap((each) => placeOf(each) ?? []))]),
+  );
+  return groupsOf(all, (each) => {
+    const [only, other] = places.get(looksOf(each)) ?? [];
+    const place = placeOf(each) ?? (other === undefined ? only : undefined);
+    return JSON.stringify([kindOf(each), place ?? crashLineOf(each)]);
+  });
+}
+
+/** Tells whether a warning says no more than an error does. */
+export function repeatsError(warning: Failing, error: Failing): boolean {
+  const { key: _, ...failure } = warning.failure;
+  const isAlike = kindOf({ ...warning, failure }) === kindOf(error) && crashLineOf(warning) === crashLineOf(error);
+  return isAlike && [undefined, placeOf(error)].includes(placeOf(warning));
+}
+
+/** The rule, and the kind of observation. */
+function kindOf({ failure, run }: Failing): string {
+  const { kind, rule, observed, cause, key, actual, rootCause } = failure;
+  // The compiler's output is the same in every run, however many labs it concerns.
+  if (kind === 'build') return actual;
+  if (isRace(failure)) return rootCause?.keys.at(-1) ?? signatureOf(failure);
+  if (observed !== undefined || kind === 'crash') return JSON.stringify([rule, observed]);
+  // In a run with another schedule, the stack of a broken property only tells where a goroutine happened to be held.
+  const isOfHold = run.strategy !== undefined && cause === undefined;
+  // A warning's key tells apart what has no observation, such as two filters of a scenario.
+  return JSON.stringify([rule, key ?? signatureOf(isOfHold ? { ...failure, stack: '' } : failure)]);
+}
+
+/** A race is about its variable, whichever lines have met there. */
+function placeOf({ failure }: Failing): string | undefined {
+  const { place } = failure.rootCause ?? {};
+  return place && !isRace(failure) ? `${place.file}:${place.line}` : undefined;
+}
+
+/** A crash has the innermost line of its stack, even if nobody has read the source. */
+function crashLineOf({ failure }: Failing): string | undefined {
+  return failure.kind === 'crash' ? signatureOf(failure) : undefined;
+}
+
+function isRace({ property }: FailureReport): boolean {
+  return property === NO_DATA_RACE;
+}

@@ -1,0 +1,58 @@
+import { expect, test } from 'vitest';
+import { groupByError } from '../../../src/report/same-error.ts';
+
+const at = (line: number) => ({ rootCause: { keys: [], lines: [], place: { file: 'raft.go', line, column: 1 } } });
+const seen = { kind: 'safety', rule: 'raft.agreement', observed: 'entries-differ', stack: [] };
+const crash = (...lines: number[]) => ({
+  kind: 'crash',
+  rule: 'no-uncaught-error',
+  stack: lines.map((line) => `at step (raft.go:${line})`),
+});
+
+test.each([
+  [
+    'other words',
+    [
+      { ...seen, message: 'index 3' },
+      { ...seen, message: 'index 4', layer: 'Raft' },
+    ],
+    [[0, 1]],
+  ],
+  ['another rule', [seen, { ...seen, rule: 'raft.log-matching' }], [[0], [1]]],
+  ['another observation', [seen, { ...seen, observed: 'gap' }], [[0], [1]]],
+  ['one known place', [seen, { ...seen, ...at(7) }], [[0, 1]]],
+  ['two known places', [seen, { ...seen, ...at(7) }, { ...seen, ...at(8) }, { ...seen, ...at(7) }], [[0], [1, 3], [2]]],
+  [
+    'crashes at one line',
+    [
+      { ...crash(7, 20), actual: 'task 1' },
+      { ...crash(7, 30), actual: 'task 2' },
+    ],
+    [[0, 1]],
+  ],
+  ['crashes at two lines', [{ ...crash(7), ...at(7) }, crash(8)], [[0], [1]]],
+  [
+    'crashes in two helpers of one line',
+    [
+      { ...crash(7, 20), ...at(20) },
+      { ...crash(8, 20), ...at(20) },
+    ],
+    [[0, 1]],
+  ],
+  [
+    'warnings with one observation',
+    [
+      { ...seen, key: 'clock' },
+      { ...seen, key: 'hang' },
+    ],
+    [[0, 1]],
+  ],
+  [
+    'warnings without an observation',
+    ['a', 'b', 'a'].map((key) => ({ kind: 'vacuous', stack: [], key })),
+    [[0, 2], [1]],
+  ],
+])('the errors of failures with %s', (_, failures, groups) => {
+  const all = failures.map((failure, number) => ({ failure, run: {}, number }));
+  expect(groupByError(all).map((group) => group.map(({ number }) => number))).toEqual(groups);
+});
