@@ -8,7 +8,6 @@ import { belowHeadline, headlineOf } from '../execution/go-test/headline-of.ts';
 import { joinToken } from '../execution/token.ts';
 import { placesIn } from '../submission/stack-map.ts';
 import { hasRunLines } from '../testkit/lab-test/excerpt.ts';
-import { splitAdvice } from '../testkit/lab-test/failure.ts';
 import { wasStopped } from '../testkit/lab-test/only-repeats.ts';
 import { PANIC_TITLE, TEST_PASSES } from '../testkit/lab-test/test-run.ts';
 import { raisedAt, showScenarioLine } from '../testkit/lab-test/user-scenario.ts';
@@ -105,11 +104,11 @@ export function causeParagraphs(cause: Cause, style: CauseStyle, isFitted: boole
   const code = codeParagraphs(quoted, { paint, columns, isFitted });
   const seen = quoted.excerpts.filter((each) => each.certainty !== 'guess' || hasRunLines([each]));
   const facts = new Map(ownRows(cause));
-  const [general, specific] = splitAdvice(facts.get('hint') ?? '');
   // General advice says nothing about this run, so it stands in only where nothing was seen. But a stricter test was
   // written for the very mistakes that it names.
   const keepsAdvice = seen.length === 0 || (cause.run.suite === 'extra' && rootCause?.place === undefined);
-  if (facts.has('hint')) facts.set('hint', specific || (keepsAdvice ? general : ''));
+  const specific = rootCause?.rule ?? cause.failure.specificHint;
+  if (specific || (specific === '' && !keepsAdvice)) facts.set('hint', specific);
   const [expected, actual] = [facts.get('expected'), facts.get('actual')?.split('\n')];
   if (expected !== undefined && actual?.[0] !== undefined && columns !== undefined) {
     const [wanted = '', got = ''] = aroundDifference([expected, actual[0]], COMPARED_CHARS);
@@ -232,7 +231,6 @@ export function causeRows(cause: Cause): Fact[] {
 function ownRows(cause: Cause): Fact[] {
   const { rootCause, kind, message, expected, actual, shortRun, conditions, layer, hint, scenario } = cause.failure;
   const isOriginal = cause.failure.property === TEST_PASSES;
-  const isKnown = rootCause?.mistake !== undefined;
   const isRepeated = isOriginal && shownLine(headlineOf(actual)).startsWith(message.slice(0, HEADLINE_CHARS));
   const isTold = wasStopped(cause) && rootCause?.stall !== undefined;
   // Nobody needs to be told that code should not crash, hang or race.
@@ -247,7 +245,7 @@ function ownRows(cause: Cause): Fact[] {
     'short run': shortRun,
     when: conditions,
     layer,
-    hint: isKnown ? rootCause.rule : hint,
+    hint: rootCause?.rule ?? hint,
     ...(cause.severity === 'error'
       ? { [labelOf(cause) === 'note' ? 'tests' : 'fails']: failsText(cause) }
       : { test: metInText(cause.tests), points: `none are lost: ${findingWords(cause.failure)}` }),

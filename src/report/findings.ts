@@ -20,6 +20,7 @@ const FINDING_WORDS: Readonly<Record<FindingReason, string>> = {
   forgiven: 'it works here, but it can fail the course’s tests',
   holds: 'grading pauses no goroutines, and labs does not know whether this test allows for pauses',
   'unmatched filter': 'the test may check less than it should',
+  'unsent field': 'this fails no test by itself, but code that needs the value may',
   minor: 'this rule is minor, so it fails only the tests that are about it',
   waived: 'your course has made this rule a warning',
 };

@@ -52,7 +52,7 @@ export interface Wording {
   /** True for the course's labs in Go, whose methods have Go's names. */
   hasGoNames: boolean;
   /** Sentences that replace those of a failure. */
-  advise(run: FailedRun): { statement?: string; hint?: string };
+  advise(run: FailedRun): { statement?: string; hint?: string; usualCauses?: string };
 }
 
 const TYPESCRIPT: Wording = { hasGoNames: false, advise: () => ({}) };
@@ -169,6 +169,7 @@ export class LoadedSubmission {
       ...texts,
       statement: this.#named(statement),
       hint: this.#named(hint),
+      ...(failure.usualCauses && { usualCauses: this.#named(failure.usualCauses) }),
       stack: this.#mapped(entry, stack),
       ...(remarks && { remarks: remarks.map((remark) => this.shownRemark(entry, remark)) }),
     };

@@ -9,6 +9,7 @@ import type { RulingName } from '../../testkit/lab-test/during-run.ts';
 import { explainDeath } from '../../testkit/lab-test/explain-death.ts';
 import { naming } from '../../testkit/lab-test/failure.ts';
 import { SIMULATED_CALLS } from '../../testkit/lab-test/lacking-calls.ts';
+import { endedBy } from '../../testkit/lab-test/observations/endings.ts';
 import { isSubtest } from '../../testkit/lab-test/original.ts';
 import { ourPanic } from '../../testkit/lab-test/our-panic.ts';
 import { blamedFirst, raceAdvice } from '../../testkit/lab-test/race-advice.ts';
@@ -59,20 +60,16 @@ type Ending = Partial<RunFailure> & { status: RunStatus; message: string; ruling
 const MESSAGE_CHARS_MAX = 300;
 /** A test that has not ended keeps at most this many different stacks. */
 const STACKS_MAX = 4;
-const BEYOND_CAPACITY = {
-  'process-limit': {
-    message: `the test had more than ${CAPACITY.processes} processes at once`,
-    hint: 'look for processes that are started again and again, and never end',
-  },
-  'disk-limit': {
-    message: `the test wrote more than ${CAPACITY.bytes / 2 ** 30} GB, or more than ${CAPACITY.names} files`,
-    hint: 'look for a log that grows without bounds, and for files that are never removed',
-  },
-} as const;
+const BEYOND_CAPACITY = ['process-limit', 'disk-limit'] as const;
 
 /** Tells whether a run has reached a real limit, at a point that another run would not repeat. */
 export function isCutOff({ end }: BinaryEnd): boolean {
-  return end === 'stuck' || end === 'out-of-cpu-time' || end === 'out-of-memory' || end in BEYOND_CAPACITY;
+  return (
+    end === 'stuck' ||
+    end === 'out-of-cpu-time' ||
+    end === 'out-of-memory' ||
+    BEYOND_CAPACITY.some((each) => each === end)
+  );
 }
 
 /** A test passes if package testing has reported that, and the tester has then ended the binary with success. */
@@ -112,7 +109,7 @@ function buildEnding({ unbuilt }: Judged): Ending | undefined {
 function limitEnding({ end, report }: BinaryEnd, { cpuS }: Judged): Ending | undefined {
   if (report.failure !== undefined) return undefined;
   if (end === 'process-limit' || end === 'disk-limit')
-    return { status: 'crashed', kind: 'crash', cause: end, atMs: 0, event: 0, ...BEYOND_CAPACITY[end] };
+    return { status: 'crashed', kind: 'crash', cause: end, atMs: 0, event: 0, ...endedBy({ kind: end, ...CAPACITY }) };
   if (end !== 'stuck' && end !== 'out-of-cpu-time' && end !== 'out-of-memory') return undefined;
   const nowhere = { atMs: 0, event: 0, stack: '', evidence: [] };
   const [status, failure] = explainDeath(
@@ -154,7 +151,13 @@ function testEnding(
   const isTestersExit = exit?.isOfMain === true && !isStudents(exit.stack.split('\n', 1).join(''));
   if (end === 0 && isDone && result !== 'fail' && isTestersExit) return result ? undefined : absence(name);
   if (panic !== undefined && panic.process === undefined)
-    return { status: 'crashed', kind: 'crash', thrown: shownText(panic.message), ...said(panic, '') };
+    return {
+      status: 'crashed',
+      kind: 'crash',
+      observed: 'crash',
+      thrown: shownText(panic.message),
+      ...said(panic, ''),
+    };
   const message = `the program exited with code ${end}${isDone ? ' after' : ' before'} the end of ${name}`;
   const words = exit && said(end === 0 ? { ...exit, message } : exit, message);
   return { status: 'failed', message, ...words, actual: message };

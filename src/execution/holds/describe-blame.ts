@@ -1,11 +1,10 @@
 import { showNumber } from '../../base/show-number.ts';
 import type { Pause } from '../../harness/nodes/hold.ts';
-import { type Remark, usualCauses } from '../../testkit/lab-test/failure.ts';
+import type { Remark } from '../../testkit/lab-test/failure.ts';
 import type { Blame } from './blame-hold.ts';
 
-const GAP_HINT = usualCauses(
-  'a check and its action are not in one critical section; a waiter is registered after the event that wakes it can happen',
-);
+const GAP_CAUSES =
+  'a check and its action are not in one critical section; a waiter is registered after the event that wakes it can happen';
 const DEADLINE_HINT = 'your code may be correct: a busy computer can miss such a short deadline, too';
 const SLEEP_HINT = 'your code may be correct, if the test counts on a goroutine to get somewhere during that sleep';
 
@@ -31,19 +30,24 @@ export function describeBlame(blame: Blame, nodes: readonly string[] = []): Rema
     return {
       text: `${failsIf} ${placeOf(pause)}; the same seed passes without this one pause`,
       heading: `${failsIf} before this line`,
-      hint: GAP_HINT,
+      usualCauses: GAP_CAUSES,
       stack,
       pause: blame.inRun,
     };
   const held = `labs has paused a goroutine${pause.hold.node === undefined ? '' : ` of ${nodes[pause.hold.node]}`} ${durationOf(pause)} before ${pause.hold.at}`;
-  return { text: `${held}; without this pause and the later ones, the run passes`, hint: GAP_HINT, stack, pause };
+  return {
+    text: `${held}; without this pause and the later ones, the run passes`,
+    usualCauses: GAP_CAUSES,
+    stack,
+    pause,
+  };
 }
 
 /** Tells which goroutines were held where. */
 export function describePauses(
   pauses: readonly Pause[],
   nodes: readonly string[],
-): Required<Pick<Remark, 'text' | 'hint' | 'stack'>> {
+): Required<Pick<Remark, 'text' | 'usualCauses' | 'stack'>> {
   const lines = pauses.map(
     (pause) =>
       `at ${showNumber(pause.atMs)} ms ${nodes[pause.hold.node ?? -1] ?? 'the simulation'} ${describeHold(pause)}`,
@@ -53,7 +57,7 @@ export function describePauses(
     ({ hold, goroutine, inside = 'the statement' }) =>
       `goroutine ${goroutine} was paused\n    at ${inside} (module/${hold.at})`,
   );
-  return { text: lines.join('\n'), hint: GAP_HINT, stack: frames.join('\n') };
+  return { text: lines.join('\n'), usualCauses: GAP_CAUSES, stack: frames.join('\n') };
 }
 
 /** A clause without its subject, which is the node. */

@@ -9,7 +9,7 @@ type Quote = (place: SourcePlace) => QuotedLine | undefined;
 
 /** Adds a confirmed pause to a cause. A line that the run itself proves wrong keeps the heading: the pause may only have exposed it. */
 export function withPause(cause: RootCause, remarks: readonly Remark[], quote: Quote): RootCause {
-  const { heading, hint = '', stack = '' } = remarks.find((remark) => remark.heading !== undefined) ?? {};
+  const { heading, stack = '' } = remarks.find((remark) => remark.heading !== undefined) ?? {};
   const [site] = placesIn(stack);
   const paused = site && quote(site);
   if (heading === undefined || site === undefined || paused === undefined) return cause;
@@ -25,7 +25,7 @@ export function withPause(cause: RootCause, remarks: readonly Remark[], quote: Q
   return {
     ...rest,
     keys: [...cause.keys, `line ${file}:${line}`],
-    mistake: { step: heading, rule: hint },
+    mistake: { step: heading },
     place: { file, line, column },
     lines: [
       { ...paused, certainty: 'proved', note: 'the same seed passes without the pause' },

@@ -1,30 +1,30 @@
 import { isHidden } from '../../testkit/lab-test/lab-test.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
-import { worded } from '../../testkit/lab-test/worded.ts';
+import { type Hint, hintsOf } from '../../testkit/lab-test/worded.ts';
 import type { FinishedRun } from '../../verdict/run-result.ts';
 
 /** The amount of help in a failure: none, the mistake and its rule, or also the simplest scenario that shows it. */
 export type HintLevel = 'off' | 'rule' | 'scenario';
 
 /**
- * The hint of a failure, as far as the course shows it; undefined where nothing is known.
+ * The hints of a failure, as far as the course shows them.
  *
  * @param results of all tests that have run.
  */
-export function hintFor(
+export function hintsFor(
   result: FinishedRun,
   results: readonly FinishedRun[],
   { hints: level }: { hints: HintLevel },
-): string | undefined {
+): Hint[] {
   const { failure } = result.run;
-  if (failure === null) return undefined;
-  const lines = [ownHint(failure, level), level === 'scenario' ? shortestScenario(result, results) : ''];
-  return lines.filter(Boolean).join('\n') || undefined;
+  if (failure === null) return [];
+  const own = ownHints(failure, level);
+  return level === 'scenario' ? [...own, { text: shortestScenario(result, results), isGeneral: false }] : own;
 }
 
 /** A test words its hint during the run, which knows no level. The hints of an explanation are left out by `explainRun`. */
-export function ownHint(failure: RunFailure, level: HintLevel): string | undefined {
-  return level === 'off' ? undefined : worded(failure).hint || undefined;
+export function ownHints(failure: RunFailure, level: HintLevel): Hint[] {
+  return level === 'off' ? [] : hintsOf(failure);
 }
 
 /** Names the test that needs the fewest events to violate the same property. Its title says what it was written to check. */

@@ -17,22 +17,25 @@ interface Told {
 
 /**
  * The hint of a failure whose explanation is known: the mistake, and the rule that it breaks. Where the explanation shows no rule, the
- * failure keeps its own hint. If it has none, the hint says what was seen, or stays empty.
+ * failure keeps its own hint. If it has no advice at all, the hint says what was seen, or stays empty.
+ *
+ * @param namesStep false for a view that shows the wrong step elsewhere.
  */
-export function hintFromExplanation(explanation: Told, failure: RunFailure): string {
+export function hintFromExplanation(explanation: Told, failure: RunFailure, { namesStep = true } = {}): string {
   const mistake = mistakeIn(explanation, failure);
   if (mistake === undefined) return failure.hint;
   const seen = `at ${showNumber(explanation.run.step(mistake.event)?.atMs ?? 0)} ms, ${shownLine(mistake.text, SEEN_CHARS_MAX)}`;
-  const broken = brokenRule(explanation, failure);
-  // The usual causes are guesses, which a step that was found in the run supersedes.
-  const hint = broken ? `${seen}\n${broken.rule}` : hintNamesStep(explanation, failure) ? seen : failure.hint;
-  return mistake.isOfRaft && hasService(explanation.run) ? `${hint}\n${BELOW_SERVICE}` : hint;
+  const lines = hintNamesStep(explanation, failure)
+    ? [namesStep && seen, brokenRule(explanation, failure)?.rule]
+    : [failure.hint];
+  return [...lines, mistake.isOfRaft && hasService(explanation.run) && BELOW_SERVICE].filter(Boolean).join('\n');
 }
 
 /** Does the hint name the wrong step? */
 export function hintNamesStep(explanation: Told, failure: RunFailure): boolean {
   const mistake = mistakeIn(explanation, failure);
-  return mistake !== undefined && (mistake.rule !== undefined || mistake.certainty !== 'seen' || !failure.hint);
+  const hasAdvice = Boolean(failure.hint || failure.usualCauses);
+  return mistake !== undefined && (mistake.rule !== undefined || mistake.certainty !== 'seen' || !hasAdvice);
 }
 
 /** The rule that an explanation shows to be broken, and the step that breaks it, in words. */

@@ -4,13 +4,7 @@ import { shownLine } from '../../base/shown-text.ts';
 import { withPause } from '../../execution/holds/pause-cause.ts';
 import { placesIn } from '../../submission/stack-map.ts';
 import type { Certainty } from '../../testkit/lab-test/certainty.ts';
-import {
-  type ProvedPlace,
-  type QuotedLine,
-  quoteLine,
-  type RootCause,
-  unsentFieldKey,
-} from '../../testkit/lab-test/root-cause.ts';
+import { type ProvedPlace, type QuotedLine, quoteLine, type RootCause } from '../../testkit/lab-test/root-cause.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import { raisedAt } from '../../testkit/lab-test/user-scenario.ts';
 import { describeWaiting, stuckGoroutines } from '../../testkit/lab-test/waiting-goroutines.ts';
@@ -79,7 +73,7 @@ function causeInCode(
           (frame) => isInAccessor(code, frame),
         )
       : frames);
-  const own = rule === 'export-fields' ? remarked : quote(callers);
+  const own = quote(callers);
   const { stmt } = full?.stepPlace ?? {};
   const proved = [...own, ...inFolder(stmt ? [{ file: stmt.func.file, line: stmt.line }] : [])];
   const place = placeOf(proved[0]);
@@ -107,11 +101,9 @@ function causeInCode(
   const { steps = [] } = full?.explanation.run.record ?? {};
   const prints = steps.flatMap(({ prints = [], told }) => (told === 'output' ? [] : prints));
   const hasOutput = prints.some(({ level }) => level !== 'panic');
-  // A lost field that no receiver has read is no cause for failures to share.
-  const { unsentField: _, ...withoutUnsent } = failure;
   const cause: RootCause = {
-    keys: keysOf(full?.code && rule !== 'export-fields' ? withoutUnsent : failure, rule, place, quote(frames)[0]),
-    ...(full?.broken && { mistake: { ...full.broken, ...(rule === 'export-fields' && { readsUnsentField: true }) } }),
+    keys: keysOf(failure, rule, place, quote(frames)[0]),
+    ...(full?.broken && { mistake: full.broken }),
     ...(full?.isRefuted && { isRefuted: true }),
     ...(place && { place }),
     ...(full?.code && { isExamined: true }),
@@ -122,8 +114,15 @@ function causeInCode(
     ...(hasOutput && { hasOutput }),
   };
   const found = withPause(cause, remarks, (line) => quoted(line, files));
-  const stack = rule === 'export-fields' ? remarkedAt : callers;
-  const { excerpts, table } = excerptsOf({ failure, cause: found, stack, files, full, valuesAt, hasAllGuesses });
+  const { excerpts, table } = excerptsOf({
+    failure,
+    cause: found,
+    stack: callers,
+    files,
+    full,
+    valuesAt,
+    hasAllGuesses,
+  });
   return { ...found, ...(excerpts.length > 0 && { excerpts }), ...(table && { table }) };
 }
 
@@ -160,11 +159,9 @@ export function buildCauseOf(places: readonly ErrorPlace[], files: SourceFiles):
 
 /** Failures share a key only if they share a proof. A crash shares its key only with crashes at the same line. */
 function keysOf(failure: RunFailure, rule?: RuleName, place?: ProvedPlace, own?: ProvedPlace): string[] {
-  const { race, unsentField, thrown, cause, property } = failure;
+  const { race, thrown, cause, property } = failure;
   if (race !== undefined) return [race.cause, ...(race.object ? [`data race on ${race.object}`] : [])];
   if (thrown !== undefined && cause !== 'deadlock') return own ? [`crash at ${keyOf(own)}`] : [];
-  if (rule === 'export-fields' || (unsentField !== undefined && place === undefined))
-    return [unsentFieldKey(unsentField)];
   if (place === undefined) return rule ? [`rule ${rule}`] : [];
   return [`rule ${rule ?? property} at ${keyOf(place)}`, keyOf(place)];
 }

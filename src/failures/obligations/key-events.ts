@@ -3,11 +3,11 @@ import { promptReplication } from '../../contract/replicated.ts';
 import { describeHold } from '../../execution/holds/describe-blame.ts';
 import { placesIn } from '../../submission/stack-map.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
+import { hasOwnPlace } from '../../testkit/lab-test/test-run.ts';
 import { hasVariables } from '../record/completeness.ts';
-import { describeStep, field, nameOf } from '../record/describe-step.ts';
+import { describeStep, field } from '../record/describe-step.ts';
 import { fileOperationsOf } from '../record/file-operations.ts';
 import { SlicedRun } from '../slice/sliced-run.ts';
-import { valueGiven } from '../slice/sources.ts';
 import { type Execution, endOf, type Trace } from '../slice/trace.ts';
 import type { Stmt } from '../source/syntax.ts';
 import { changeOutOfOrder } from '../trail/config-changes.ts';
@@ -18,7 +18,6 @@ import {
   asConsequence,
   consequence,
   type Facts,
-  firstOf,
   type KeyEvent,
   mistake,
   namedIn,
@@ -28,6 +27,7 @@ import {
 import { brokenInRaft, brokenOnTrail } from './proofs.ts';
 import { focusEvidence } from './raft/focus-evidence.ts';
 import { anyRule } from './raft/step-rules.ts';
+import { useOfUnsent } from './unsent-field.ts';
 
 /** At most this many goroutines may wait behind the one that holds a lock. */
 const WAITERS_MAX = 200;
@@ -41,9 +41,11 @@ interface Diagnosed {
 /** The steps that a failure's checker named, together with the mistake that made them possible, if the run shows it. */
 export function proofOf(facts: Facts, trail: Trail | undefined): Diagnosed {
   const { run, failure } = facts;
-  const unsent = readOfUnsent(run, failure);
   const first = whileStuck(run, failure) ?? withMistake(facts, trail);
-  // A step that looks wrong may have acted rightly on a message that was incomplete.
+  const isProved =
+    hasOwnPlace({ stack: '', ...failure }) || first.keyEvents.some(({ certainty }) => certainty === 'proved');
+  const unsent = isProved ? undefined : useOfUnsent(run, failure);
+  // Of two guesses, this is the likelier: a step that looks wrong may have acted rightly on a message that was incomplete.
   const all = unsent ? merged(first.keyEvents.map(asConsequence), [unsent]) : first.keyEvents;
   const proof = { ...first, keyEvents: fromEarliest(all) };
   if (failure.holds === undefined) return proof;
@@ -195,29 +197,6 @@ function keyEvent(run: RecordedRun, event: number, role: KeyEvent['role']): KeyE
   const step = run.step(event)!;
   const text = `${run.name(step.node)} ${describeStep(run, step).text}`;
   return { event, node: step.node, role, text, certainty: 'seen' };
-}
-
-/**
- * The first step that gets a message and reads a field whose value gob has left out of an RPC. Undefined if there is none: a
- * sender may keep something for itself in such a field.
- */
-function readOfUnsent(run: RecordedRun, { unsentField }: ToldFailure): KeyEvent | undefined {
-  if (unsentField === undefined || !(run instanceof SlicedRun)) return undefined;
-  const { trace } = run.sources;
-  const { code, program } = trace;
-  const setters = program.stmts.filter((stmt) => valueGiven(stmt, unsentField));
-  const readers = code.readersOf(unsentField);
-  return firstOf(run.record.steps, (step) => {
-    const message = run.messageOf(step);
-    const read = message && code.ranIn(step).find(({ statement }) => readers.includes(statement));
-    if (message === undefined || read === undefined) return undefined;
-    // If the sender has never set the field, the receiver reads a value of its own.
-    const sent = run.step(run.causeOf(step));
-    if (setters.length > 0 && !setters.some((stmt) => sent && trace.lastRun(endOf(sent), stmt))) return undefined;
-    const gets = `gets ${step.told === 'rpc' ? '' : 'the reply to '}${nameOf(message)}`;
-    const what = `${gets}, and reads the unexported field ${unsentField}, which RPCs do not send`;
-    return { ...mistake(run, step.event, what, 'export-fields'), site: code.siteOf(read.statement) };
-  });
 }
 
 /**

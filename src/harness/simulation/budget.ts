@@ -37,17 +37,23 @@ export function workOf({ events, bytes }: Pick<Limits, 'events' | 'bytes'>): num
   return events + Math.floor(bytes / BYTES_PER_EVENT);
 }
 
+/** One of the limits, with its value. */
+export interface Limit {
+  name: keyof Limits;
+  most: number;
+}
+
 /** A run used up its budget. `timeout`: virtual time; `livelock`: events or bytes. */
 export class BudgetExceeded extends Error {
   override name = 'BudgetExceeded';
   readonly status: 'timeout' | 'livelock';
-  /** The limit with its unit, if the run has used too many events or bytes. */
-  readonly budget: string | undefined;
+  /** Undefined if the run could only have waited for its end. */
+  readonly limit: Limit | undefined;
 
-  constructor(status: 'timeout' | 'livelock', message: string, budget?: string) {
+  constructor(status: 'timeout' | 'livelock', message: string, limit?: Limit) {
     super(message);
     this.status = status;
-    this.budget = budget;
+    this.limit = limit;
   }
 }
 
@@ -74,31 +80,47 @@ export class Budget {
       this.#windowStartMs = nowMs;
       this.#eventsBeforeWindow = this.events - 1;
     } else if (this.events - this.#eventsBeforeWindow > limits.eventsPerMs) {
-      throw new BudgetExceeded(
-        'livelock',
-        `more than ${limits.eventsPerMs} events within one virtual millisecond: the servers are spinning`,
-      );
+      throw this.#exceeded('eventsPerMs');
     }
-    if (this.events > limits.events) throw overBudget(`${showNumber(limits.events)} events`);
-    if (this.bytes > limits.bytes) throw overBudget(`${megabytes(limits.bytes)} of messages, saved state and files`);
+    if (this.events > limits.events) throw this.#exceeded('events');
+    if (this.bytes > limits.bytes) throw this.#exceeded('bytes');
     if (this.bytes - this.#heldCheckedAt < HELD_CHECK_BYTES) return;
     this.#heldCheckedAt = this.bytes;
-    if (this.#heldBytes() > limits.heldBytes)
-      throw overBudget(`${megabytes(limits.heldBytes)} of messages that are under way at once`);
+    if (this.#heldBytes() > limits.heldBytes) throw this.#exceeded('heldBytes');
   }
 
   checkTime(nowMs: number): void {
-    if (nowMs > this.limits.virtualMs) {
-      throw new BudgetExceeded(
-        'timeout',
-        `the test took longer than ${this.limits.virtualMs / 1000} s of virtual time`,
-      );
-    }
+    if (nowMs > this.limits.virtualMs) throw this.#exceeded('virtualMs');
+  }
+
+  #exceeded(name: keyof Limits): BudgetExceeded {
+    const limit = { name, most: this.limits[name] };
+    return new BudgetExceeded(name === 'virtualMs' ? 'timeout' : 'livelock', describeLimit(limit), limit);
   }
 }
 
-function overBudget(budget: string): BudgetExceeded {
-  return new BudgetExceeded('livelock', `the run exceeded its budget of ${budget}`, budget);
+/** A limit with its unit. */
+export function describeBudget({ name, most }: Limit): string {
+  switch (name) {
+    case 'virtualMs':
+      return `${most / 1000} s of virtual time`;
+    case 'eventsPerMs':
+      return `${most} events within one virtual millisecond`;
+    case 'events':
+      return `${showNumber(most)} events`;
+    case 'bytes':
+      return `${megabytes(most)} of messages, saved state and files`;
+    case 'heldBytes':
+      return `${megabytes(most)} of messages that are under way at once`;
+  }
+}
+
+/** The sentence for a run that has exceeded a limit. */
+export function describeLimit(limit: Limit): string {
+  const budget = describeBudget(limit);
+  if (limit.name === 'virtualMs') return `the test took longer than ${budget}`;
+  if (limit.name === 'eventsPerMs') return `more than ${budget}: the servers are spinning`;
+  return `the run exceeded its budget of ${budget}`;
 }
 
 export function megabytes(bytes: number): string {

@@ -1,7 +1,7 @@
 import { shownLine } from '../../base/shown-text.ts';
 import { delaysMessages } from '../../harness/holds.ts';
 import type { World } from '../../harness/world.ts';
-import type { Words } from '../../testkit/lab-test/observations/queries.ts';
+import type { Words } from '../../testkit/lab-test/observations/kind.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import type { ScenarioLine, ScenarioScript, UserScenario } from '../../testkit/lab-test/user-scenario.ts';
 import { loopGuard, Mistake } from '../mistake.ts';

@@ -4,7 +4,8 @@ import { delaysMessages } from '../../harness/holds.ts';
 import type { World } from '../../harness/world.ts';
 import { type Evidence, Inconclusive, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { isOfLiveness } from '../../testkit/lab-test/hangs.ts';
-import { cut, type Words } from '../../testkit/lab-test/observations/queries.ts';
+import type { Words } from '../../testkit/lab-test/observations/kind.ts';
+import { cut } from '../../testkit/lab-test/observations/queries.ts';
 import { Mistake } from '../mistake.ts';
 import type { AbsentValue } from '../protocol.ts';
 

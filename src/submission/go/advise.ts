@@ -1,4 +1,4 @@
-import { NO_UNCAUGHT_ERROR, STEPS_END, usualCauses } from '../../testkit/lab-test/failure.ts';
+import { NO_UNCAUGHT_ERROR, STEPS_END } from '../../testkit/lab-test/failure.ts';
 import type { FailedRun, Wording } from '../loaded-submission.ts';
 
 const PAUSE = 'time.Sleep(10 * time.Millisecond) in the loop, a channel or a sync.Cond';
@@ -47,7 +47,7 @@ const PANICS: readonly (readonly [RegExp, string])[] = [
 export const GO_WORDING: Wording = { hasGoNames: true, advise };
 
 /** Says in the words of Go what failures of all languages say in those of JavaScript. */
-export function advise({ status, failure }: FailedRun): { statement?: string; hint?: string } {
+export function advise({ status, failure }: FailedRun): { statement?: string; hint?: string; usualCauses?: string } {
   if (failure?.cause === 'long-call') return {};
   if (failure?.property === STEPS_END) {
     const loop = `look for a loop that neither sleeps nor blocks: ${PAUSE} lets other goroutines run`;
@@ -58,9 +58,8 @@ export function advise({ status, failure }: FailedRun): { statement?: string; hi
   }
   if (status === 'livelock' && failure?.stack === '' && failure.holds === undefined) {
     return {
-      hint: usualCauses(
-        `a loop repeats a step because a variable does not advance; messages answer each other at once; a loop that polls lacks ${PAUSE}`,
-      ),
+      hint: '',
+      usualCauses: `a loop repeats a step because a variable does not advance; messages answer each other at once; a loop that polls lacks ${PAUSE}`,
     };
   }
   if (failure?.property === NO_UNCAUGHT_ERROR) {

@@ -1,6 +1,5 @@
 import { showNumber } from '../../base/show-number.ts';
 import type { Activity, LastReply, WaitingCall } from '../../harness/activity.ts';
-import { EVENT } from '../../harness/nodes/protocol.ts';
 import type { Remark } from './failure.ts';
 
 /** A line of the submission at which the samples of a run were taken. */
@@ -28,7 +27,7 @@ export function describeBusy({ activity, lines = [] }: Busy, isOneStep: boolean)
   const busiest = lines.slice(0, LINES_MAX).filter(({ share }, rank) => rank === 0 || share >= SHARE_MIN);
   const shares = busiest.map(({ frame, share }) => `  ${percent(share).padStart(5)} ${frame}`);
   const texts = [
-    ...(activity === undefined ? [] : isOneStep ? describeStep(activity) : describeTraffic(activity)),
+    ...(activity === undefined || isOneStep ? [] : describeTraffic(activity)),
     ...(activity?.waiting.map(describeWaiting) ?? []),
     // The failure's stack has the first one.
     ...(busiest.length > 1
@@ -36,18 +35,6 @@ export function describeBusy({ activity, lines = [] }: Busy, isOneStep: boolean)
       : []),
   ];
   return texts.map((text) => ({ text }));
-}
-
-function describeStep({ atMs, step }: Activity): string[] {
-  if (step === undefined) return [];
-  const causes: Partial<Record<number, string>> = {
-    [EVENT.boot]: 'its start',
-    [EVENT.timer]: 'a timer',
-    [EVENT.rpc]: `the RPC ${step.method}`,
-    [EVENT.reply]: 'the end of one of its RPCs',
-    [EVENT.call]: `the call of ${step.method}()`,
-  };
-  return [`the step of ${step.node} began at ${time(atMs)}, with ${causes[step.kind] ?? 'an answer of the tester'}`];
 }
 
 function describeTraffic({ atMs, rpcs, commonest }: Activity): string[] {

@@ -3,6 +3,7 @@ import type { Death } from '../../harness/nodes/process/nodes-died.ts';
 import { type Busy, describeBusy } from './describe-busy.ts';
 import { naming } from './failure.ts';
 import type { LabTest } from './lab-test.ts';
+import { endedBy } from './observations/endings.ts';
 import type { RunFailure, RunStatus } from './test-run.ts';
 
 /** The verdict on a run whose nodes' process died before the end. */
@@ -12,73 +13,29 @@ export function explainDeath(
   where: Pick<RunFailure, 'atMs' | 'event' | 'stack' | 'evidence'>,
   busy: Busy = {},
 ): [RunStatus, RunFailure] {
-  const common = { property: property.name, statement: property.statement, expected: 'the test runs to completion' };
+  const ofTest = { property: property.name, statement: property.statement };
   switch (death.kind) {
-    case 'stuck':
-      return [
-        'livelock',
-        {
-          kind: 'liveness',
-          ...naming(stepsEnd),
-          message: `a server’s code did not return within ${death.stepCpuMs / 1000} s of CPU time`,
-          expected: 'each timer, RPC or call is handled in a few milliseconds',
-          actual: 'the code kept running until it was killed',
-          hint: 'look for a loop that never awaits, or awaits something already settled: wait with setTimeout or a promise that an event resolves',
-          remarks: describeBusy(busy, true),
-          ...(busy.isInCall && longCall(death.stepCpuMs, where.stack !== '')),
-          ...where,
-        },
-      ];
-    case 'out-of-cpu-time':
-      return [
-        'timeout',
-        {
-          kind: 'liveness',
-          ...common,
-          ...naming(runsEnd),
-          cause: 'cpu-limit',
-          remarks: describeBusy(busy, false),
-          message: `the run used more than ${death.cpuS} s of CPU time`,
-          actual: 'that is the limit for one run, so the run was stopped (limits.cpuS in grading.config.json)',
-          hint: 'look for work that grows with every event, such as copying or saving the whole log each time, and for a loop that never ends, or that retries without a pause',
-          ...where,
-        },
-      ];
+    case 'stuck': {
+      const step = { cpuMs: death.stepCpuMs, activity: busy.activity };
+      const ending = busy.isInCall
+        ? { cause: 'long-call' as const, ...endedBy({ kind: 'long-call', ...step, hasPlace: where.stack !== '' }) }
+        : endedBy({ kind: 'endless-step', ...step });
+      const remarks = describeBusy(busy, true);
+      return ['livelock', { kind: 'liveness', ...naming(stepsEnd), ...ending, remarks, ...where }];
+    }
+    case 'out-of-cpu-time': {
+      const ending = endedBy({ kind: 'cpu-limit', cpuS: death.cpuS });
+      const remarks = describeBusy(busy, false);
+      return ['timeout', { kind: 'liveness', ...naming(runsEnd), cause: 'cpu-limit', ...ending, remarks, ...where }];
+    }
     case 'out-of-memory':
       return [
         'oom',
-        {
-          kind: 'crash',
-          ...common,
-          rule: memorySuffices.id,
-          message: 'the servers ran out of memory',
-          actual: 'the process ran out of memory (limits.memoryMb in grading.config.json)',
-          hint: 'look for something that grows without bounds: a log that is never trimmed, timers or calls that pile up',
-          ...where,
-        },
+        { kind: 'crash', ...ofTest, rule: memorySuffices.id, ...endedBy({ kind: 'memory-limit' }), ...where },
       ];
-    case 'ended':
-      return [
-        'crashed',
-        {
-          kind: 'crash',
-          ...common,
-          rule: processStays.id,
-          cause: death.cause,
-          message: 'the process that runs the servers ended unexpectedly',
-          actual: death.description,
-          hint: 'your code must not exit the process',
-          ...where,
-        },
-      ];
+    case 'ended': {
+      const ending = endedBy({ kind: 'process-ended', how: death.description });
+      return ['crashed', { kind: 'crash', ...ofTest, rule: processStays.id, cause: death.cause, ...ending, ...where }];
+    }
   }
-}
-
-function longCall(stepCpuMs: number, hasPlace: boolean): Pick<RunFailure, 'cause' | 'message' | 'hint'> {
-  const step = `a step used over ${stepCpuMs / 1000} s of CPU time`;
-  return {
-    cause: 'long-call',
-    message: hasPlace ? `${step}, and was stopped inside this call` : `${step}, and was stopped outside your code`,
-    hint: `check the size of ${hasPlace ? 'what you pass to this call or ask it for' : 'your messages and of the state that you save'}: our tests run Go more slowly than go test does`,
-  };
 }

@@ -30,6 +30,8 @@ const REASONS = {
   holds: {},
   /** A filter of a user's scenario has caught no message. */
   'unmatched filter': {},
+  /** An RPC has lost the value of a field in a run that has failed, perhaps for another reason. */
+  'unsent field': {},
   /** The rule is minor, and the test is not about it. */
   minor: { ruling: 'minor-rule', counts: isStrict },
   /** The staff have made the rule a warning. */

@@ -38,17 +38,12 @@ export type ExplainingLimit = ReportedCause['leftOutAt'];
 export interface RootCause extends Partial<Omit<ReportedCause, 'mistake' | 'rule'>> {
   /** Failures that share a key share a proof. Empty if nothing is known. */
   keys: string[];
-  /** The wrong step in words, and the rule that it breaks; absent if no rule is known. */
-  mistake?: { step: string; rule: string; readsUnsentField?: true };
+  /** The wrong step in words, and the rule that it breaks, or else the decisive pause. Absent if neither is known. */
+  mistake?: { step: string; rule?: string };
   lines: QuotedLine[];
 }
 
 /** A line as it is quoted: without its indentation, and with the column at which it begins. */
 export function quoteLine(text: string, line: number): Pick<QuotedLine, 'line' | 'column' | 'text'> {
   return { line, column: text.length - text.trimStart().length + 1, text: shownText(text.trim(), LINE_CHARS_MAX) };
-}
-
-/** The key of the failures that come from a field which RPCs do not send. */
-export function unsentFieldKey(field: string | undefined): string {
-  return `unsent field ${field}`;
 }

@@ -4,6 +4,7 @@ import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import { naming } from './failure.ts';
 import type { HeldUp } from './lab-test.ts';
+import { endedBy } from './observations/endings.ts';
 import type { RunFailure } from './test-run.ts';
 import { withRemark } from './worded.ts';
 
@@ -59,6 +60,7 @@ export function withDiagnostics(
   const trouble = [...standstills, ...locked].find(({ node }) => excuseOf(node) === undefined);
   if (trouble !== undefined && (failure.kind === 'liveness' || failure.kind === 'crash')) {
     const { node, message, actual, hint, stack, loop } = trouble;
+    const ending = endedBy({ kind: 'stuck', node: node.spec.name, how: message, details: actual, hint });
     const effect = failure.kind === 'liveness' ? `\nmeanwhile, ${failure.message}; ${failure.actual}` : '';
     return {
       ...failure,
@@ -66,11 +68,9 @@ export function withDiagnostics(
       // Verdicts read the cause, so a short wait changes only the words.
       ...(trouble.kind === 'standstill' && { cause: 'deadlock' }),
       stuck: { node: node.id, how: message, ...(loop && { loop }) },
-      observed: 'stuck',
-      message: `${node.spec.name} is stuck: ${message}`,
-      expected: 'no goroutine stays blocked',
-      actual: `${actual}${effect}`,
-      hint,
+      ...ending,
+      actual: `${ending.actual}${effect}`,
+      usualCauses: undefined,
       stack,
     };
   }
@@ -84,7 +84,8 @@ export function withDiagnostics(
   if (ignored !== undefined && commits === 0)
     return { ...failure, cause: 'ignored-value', actual: `${failure.actual}\n${ignored.message}`, hint: ignored.hint };
   const unsent = diagnostics.find(({ kind }) => kind === 'unsent');
-  if (unsent !== undefined && failure.kind !== 'harness') return withUnsent(failure, unsent);
+  // The lost value is a warning of its own, which says more than labgob's warnings about types.
+  if (unsent !== undefined && failure.kind !== 'harness') return { ...failure, unsentField: unsent.field ?? '' };
   const warnings = diagnostics.filter((each) => each.kind === 'warning' || each === ignored);
   const first = warnings.find(({ kind, hint }) => kind === 'warning' && hint) ?? warnings[0];
   if (first === undefined || failure.kind === 'crash' || failure.kind === 'harness') return failure;
@@ -95,12 +96,4 @@ export function withDiagnostics(
     return withRemark(failure, { text, hint: `The warning may be unrelated to the failure: ${first.hint}` });
   const hint = `A possible cause is the warning: ${first.hint}`;
   return withRemark(failure, { text, hint, stack: first.stack, isLikelyCause: true });
-}
-
-/** A value that was lost on its way is likelier to matter than a warning about a type. */
-function withUnsent(failure: RunFailure, { message, hint, stack, field = '' }: Diagnostic): RunFailure {
-  // A panic of labgob names the field itself.
-  const isNamed = failure.stack.split('\n').includes(stack);
-  const remark = { text: message, hint: `${message}; ${hint}`, stack: isNamed ? '' : stack };
-  return withRemark({ ...failure, unsentField: field }, { ...remark, isLikelyCause: true, isOfUnsentField: true });
 }

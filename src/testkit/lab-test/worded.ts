@@ -1,7 +1,7 @@
+import { uniqueBy } from '../../base/group-by.ts';
 import type { Remark } from './failure.ts';
 import { isRefuted } from './observations/observation.ts';
 import type { RunRecord } from './observed-run/run-record.ts';
-import { unsentFieldKey } from './root-cause.ts';
 import type { RunFailure } from './test-run.ts';
 
 /**
@@ -9,34 +9,50 @@ import type { RunFailure } from './test-run.ts';
  * thing that happens to a failure, so no verdict, signature or diagnosis sees a remark.
  */
 export function worded<Failure extends RunFailure>(failure: Failure): Failure {
-  const { remarks: all = [], unsentField, thrown: _, stuck: __, observation: ___, ...rest } = failure;
-  const remarks = all.filter(({ isWait }) => !isWait);
-  // A lost field is a likely cause only until the run's statements show no receiver that reads it.
-  const { isExamined, mistake, keys } = failure.rootCause ?? {};
-  // Without hints there is no mistake, and only the key shows that the field was read.
-  const isUnread = isExamined && !mistake?.readsUnsentField && !keys?.includes(unsentFieldKey(unsentField));
-  const leading = remarks.filter(
-    ({ isLikelyCause, isOfUnsentField }) => isLikelyCause && !(isOfUnsentField && isUnread),
-  );
-  const others = remarks.filter((remark) => !leading.includes(remark));
-  const around = (own: string, field: 'hint' | 'stack') =>
-    [
-      ...leading.map((remark) => remark[field]),
-      own,
-      ...others.map((remark) => remark[field]).filter((text) => field === 'stack' || text !== own),
-    ]
-      .filter(Boolean)
-      .join('\n');
+  const { remarks: _, usualCauses: __, ...values } = failure;
+  const { unsentField, thrown, stuck, observation, ...rest } = values;
+  const remarks = toldRemarks(failure);
   const textsOf = (isSummary: Remark['isSummary']) =>
     remarks.flatMap((remark) => (remark.isSummary === isSummary ? remark.text : []));
   return {
-    ...(unsentField !== undefined && { cause: 'unsent-field' }),
     ...rest,
     actual: [...textsOf(true), failure.actual, ...textsOf(undefined)].join('\n'),
-    hint: around(failure.hint, 'hint'),
-    stack: around(failure.stack, 'stack'),
+    hint: hintText(hintsOf(failure)),
+    stack: withRemarks(failure)
+      .flatMap(({ stack }) => stack || [])
+      .join('\n'),
     ...(failure.rootCause?.isRefuted && refuted(failure)),
   } as Failure;
+}
+
+/** A piece of advice. A general one says nothing about the run at hand, so views give it less room. */
+export interface Hint {
+  text: string;
+  isGeneral: boolean;
+}
+
+/** The advice of a failure and of its remarks, the likeliest first. */
+export function hintsOf(failure: RunFailure): Hint[] {
+  const hints = withRemarks(failure).flatMap(({ hint, usualCauses }): Hint | [] => {
+    if (hint) return { text: hint, isGeneral: false };
+    return usualCauses ? { text: `Usual causes: ${usualCauses}`, isGeneral: true } : [];
+  });
+  return uniqueBy(hints, ({ text }) => text);
+}
+
+export function hintText(hints: readonly Hint[]): string {
+  return hints.map(({ text }) => text).join('\n');
+}
+
+function toldRemarks({ remarks = [] }: RunFailure): Remark[] {
+  return remarks.filter(({ isWait }) => !isWait);
+}
+
+/** A failure among its remarks, in the order in which their hints and places are shown. */
+function withRemarks(failure: RunFailure): (RunFailure | Remark)[] {
+  const remarks = toldRemarks(failure);
+  const leading = remarks.filter(({ isLikelyCause }) => isLikelyCause);
+  return [...leading, failure, ...remarks.filter((remark) => !leading.includes(remark))];
 }
 
 /** The words of a failure whose observation is left out. */

@@ -238,8 +238,7 @@ describe('a submission that misbehaves while it runs fails its test, with the re
          7 │     rpc: {},
          8 │     start: () => ({ index: -1, term: 0, isLeader: false }),
 
-        details   the code kept running until it was killed
-                  the step of server 0 began at 5 ms, with a timer
+        details   the step of server 0 began at 5 ms, with a timer, and ran until it was killed
         hint      look for a loop that never awaits, or awaits something already settled: wait with setTimeout or a promise that an event resolves
         fails     2A/initial-election; costs 2 points
 

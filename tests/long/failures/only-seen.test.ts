@@ -41,9 +41,12 @@ test('the variable that happens to hold a key is not offered with --var', async 
 
 test('the usual causes leave a full screen before anything that was seen', async () => {
   const full = await explainedBug('K29');
-  const hint = 'Usual causes: one; two\ncheck and act in one critical section';
+  const hints = [
+    { text: 'Usual causes: one; two', isGeneral: true },
+    { text: 'check and act in one critical section', isGeneral: false },
+  ];
   const screen = (rows: number) =>
-    formatExplanation({ failure: full.failure, hint }, storyOf(full.failure, full, full), { rows, columns: 80 }).join(
+    formatExplanation({ failure: full.failure, hints }, storyOf(full.failure, full, full), { rows, columns: 80 }).join(
       '\n',
     );
   expect(screen(100)).toMatch(/critical section.*Usual causes/s);

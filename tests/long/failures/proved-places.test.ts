@@ -12,6 +12,7 @@ import { wrongRestore } from '../../../src/failures/obligations/services/restore
 import { SourceFiles } from '../../../src/failures/own-code/source-files.ts';
 import { describeStep, showCommand } from '../../../src/failures/record/describe-step.ts';
 import { raftCalls } from '../../../src/failures/record/raft-calls.ts';
+import { accountText, warningsOf } from '../../../src/report/losses.ts';
 import { advise } from '../../../src/submission/go/advise.ts';
 import { NO_UNCAUGHT_ERROR } from '../../../src/testkit/lab-test/failure.ts';
 import { RecordedRun } from '../../../src/testkit/lab-test/observed-run/recorded-run.ts';
@@ -203,6 +204,38 @@ describe.skipIf(!hasGo())('in Go', () => {
     const full = await explanationIn(folder, { solution: 'go', test: '1/job-count', patches: [] });
     expect(full.failure.unsentField).toBe('lent');
     expect(full.explanation.keyEvents.map(({ rule }) => rule)).not.toContain('export-fields');
+  });
+
+  test.each([
+    ['stores without a reader', 'rf.lastSender = args.sender', false],
+    ['compares', 'if args.sender > len(rf.peers) {\nreturn\n}', true],
+  ])('a lost field that the receiver %s is never proved, and is one warning', async (_, use, isGuessed) => {
+    const cwd = changedReference({
+      'raft/raft.go': [
+        'lastCall   int',
+        'lastCall int\nlastSender int',
+        'CommandValid: true, ',
+        'CommandValid: rf.me != 0, ',
+      ],
+      'raft/replication.go': [
+        ...['\tLeaderCommit int', 'LeaderCommit int\nsender int'],
+        ...['LeaderCommit: rf.commitIndex,', 'LeaderCommit: rf.commitIndex,\nsender: rf.me + 1,'],
+        ...['if !rf.log.matches(args.Prev', `${use}\nif !rf.log.matches(args.Prev`],
+      ],
+    });
+    const tests = ['2B/basic-agree', '2B/rpc-bytes'];
+    const { stdout } = await labs(['test', ...tests, '--seeds', '1', '--reporter', 'json'], { cwd });
+    const runs = JSON.parse(stdout).parts[0].tests;
+    const { rootCause, actual, stack } = runs[0].failure;
+    expect([rootCause.place, rootCause.lines.filter(({ certainty }) => certainty === 'proved')]).toEqual([
+      undefined,
+      [],
+    ]);
+    expect(`${actual} ${stack}`).not.toContain('sender');
+    expect(rootCause.mistake?.includes('unexported field sender') ?? false).toBe(isGuessed);
+    expect(warningsOf(runs).map(accountText)).toEqual([
+      expect.stringMatching(/field sender of .*> +\d+ │\s+sender int/s),
+    ]);
   });
 
   test('a field that RPCs lose is one error, at its declaration', async () => {

@@ -143,7 +143,7 @@ test('an index from start() that is not the applied one is reported with the sta
 test('a violated safety property has no waits, and a group of even size is among its usual causes', async () => {
   const half = inFile('raft/leader.ts')('holders.length + 1', 'holders.length + (server.peers.length % 2 ? 1 : 2)');
   const { failure, text } = await stallWith('raft/log/swarm', half);
-  expect(failure.hint).toMatch(/^Usual causes: half of a group of even size is taken for a majority/);
+  expect(failure.usualCauses).toMatch(/^half of a group of even size is taken for a majority/);
   expect(text).toBe('');
 });
 
@@ -154,5 +154,5 @@ test('too many RPCs for the first election have short election timeouts among th
     timer('MIN_MS = 400', 'MIN_MS = 4'),
     timer('MAX_MS = 800', 'MAX_MS = 8'),
   );
-  expect(failure.hint).toMatch(/^Usual causes: .*election timeouts are so short/);
+  expect(failure.usualCauses).toMatch(/election timeouts are so short/);
 });

@@ -12,6 +12,7 @@ import { makePlan } from '../../../src/plan/make-plan.ts';
 import { runsOf } from '../../../src/plan/plan.ts';
 import type { SourcePatch } from '../../../src/submission/source-patch.ts';
 import { isSearch } from '../../../src/testkit/lab-test/lab-test.ts';
+import { worded } from '../../../src/testkit/lab-test/worded.ts';
 import { aimOf } from '../../../src/testkit/search/counterexamples/aim-of.ts';
 import { recordedRun } from '../../scenario/search/broken-rules.ts';
 import { runReference } from '../../scenario/services/run-scenario.ts';
@@ -24,7 +25,7 @@ const [timer, store] = [inFile('raft/election-timer.ts'), inFile('kvsrv/versione
 async function failureWith(name: string, ...patches: SourcePatch[]) {
   const recorded = await recordedRun(name, patches);
   const failure = known(recorded.failure ?? undefined, `failure of ${name}`);
-  return { ...failure, hint: hintFromExplanation(new Explanation(recorded.run, failure), failure) };
+  return worded({ ...failure, hint: hintFromExplanation(new Explanation(recorded.run, failure), failure) });
 }
 
 test('a group that rejects a repeated InstallShard is among the usual causes of its failure', async () => {

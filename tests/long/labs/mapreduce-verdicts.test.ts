@@ -205,12 +205,12 @@ test('an output that changes is told as what happened to the file', async () => 
 
 test('a failure tells the whole explanation', async () => {
   const runs = await runLab({ 'idle.push(task)': '{}' }, ['mapreduce/straggler']);
-  const { message, expected, actual, hint } = runs['mapreduce/straggler']?.failure ?? {};
-  expect([message, expected, actual, hint].join('\n')).toMatchInlineSnapshot(`
+  const { message, expected, actual, usualCauses } = runs['mapreduce/straggler']?.failure ?? {};
+  expect([message, expected, actual, usualCauses].join('\n')).toMatchInlineSnapshot(`
     "a stalled map task was not reassigned
     within 20 s another worker starts 'a-winter-in-the-observatory.txt'
     only worker 0 had it, since 1017 ms
-    Usual causes: a task is not reassigned ten seconds after it was assigned; a finished task is not reported, or its report is not counted; idle workers exit while another worker’s task may still fail"
+    a task is not reassigned ten seconds after it was assigned; a finished task is not reported, or its report is not counted; idle workers exit while another worker’s task may still fail"
   `);
 });
 

@@ -10,11 +10,11 @@ testOnlyPorts();
 /** The failure of a test after a change of one of the reference's files, with the code at each of its places. */
 async function failureOf(id: string, file: string, find: string, replace: string, ...options: string[]) {
   const src = changedReference({ [file]: [find, replace] });
-  const { failure } = await resultIn(src, [id, ...options]);
+  const { failure, findings } = await resultIn(src, [id, ...options]);
   if (failure === null) throw new Error(`${id} did not fail`);
   const places = [...failure.stack.join('\n').matchAll(/\((\S+\.go):(\d+)\)/g)];
   const code = places.map(([, path = '', line]) => readFileSync(join(src, path), 'utf8').split('\n')[Number(line) - 1]);
-  return { ...failure, code: code.join('\n') };
+  return { ...failure, findings, code: code.join('\n') };
 }
 
 const ELECTION = ['2A/initial-election', 'raft/election.go'] as const;
@@ -150,13 +150,9 @@ func work(mapf func(string, string) []KeyValue, reducef func(string, []string) s
   });
 
   test('because a field of a message is written in lower case is told that its value was lost', async () => {
-    const { actual, hint, code } = await failureOf(
-      '2A/initial-election',
-      'raft/election.go',
-      'VoteGranted',
-      'voteGranted',
-    );
-    expect(actual).toContain('an RPC has lost the value of the field voteGranted of raft.RequestVoteReply');
+    const { code, findings } = await failureOf(...ELECTION, 'VoteGranted', 'voteGranted');
+    const { message, hint } = findings.find(({ reason }) => reason === 'unsent field');
+    expect(message).toBe('an RPC has lost the value of the field voteGranted of raft.RequestVoteReply');
     // The call follows the field, because labgob panics there.
     expect(code.split('\n').map((line) => line.trim())).toEqual([
       'voteGranted bool',

@@ -11,6 +11,7 @@ import type { Variation } from '../../../src/harness/variation.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
 import { findSubmission } from '../../../src/submission/find-submission.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
+import { hintsOf } from '../../../src/testkit/lab-test/worded.ts';
 import { observeWhole } from '../../play-whole.ts';
 import { type Bug, buggyReference } from './buggy.ts';
 
@@ -42,7 +43,9 @@ export async function explained(
 export function textOf(full: Explained, screen: Screen = screenAbove([], false), lines?: number): string {
   const failure = known(full.failure, 'failure');
   const story = storyOf(failure, full, { folder: full.folder, isWhole: !Number.isFinite(screen.rows), lines });
-  return stripVTControlCharacters(formatExplanation({ failure, hint: full.hint }, story, screen).join('\n'));
+  return stripVTControlCharacters(
+    formatExplanation({ failure, hints: hintsOf({ ...failure, ...story.advice }) }, story, screen).join('\n'),
+  );
 }
 
 /** The text of `labs explain --lines 10`, without its indentation. */

@@ -161,9 +161,9 @@ test('a server that restarts begins behind the snapshot on its disk', () => {
 
 test('a snapshot with foreign data has usual causes of its own', () => {
   const { events } = groupOfThree();
-  const hint = expect.stringMatching(/^Usual causes: the snapshot is not saved/);
+  const usualCauses = expect.stringMatching(/^the snapshot is not saved/);
   expect(() => events.applySnapshot(2, 3, '')).toThrow(
-    expect.objectContaining({ details: expect.objectContaining({ hint }) }),
+    expect.objectContaining({ details: expect.objectContaining({ usualCauses }) }),
   );
 });
 

@@ -32,9 +32,9 @@ test('of a put that returned ErrMaybe and a get that contradicts it, neither is 
     { callAt: 4, returnAt: 5, input: { op: 'get', key: 'k' }, output: { value: 'a', version: 1 } },
   ].map((each) => ({ clientId: 'clerk 0', metadata: { returned: { event: each.returnAt, node } }, ...each }));
   const evidence = [3, 5].map((event) => expect.objectContaining({ event, role: 'consequence' }));
-  const hint = expect.stringMatching(/a server answers from outdated state.*; the clerk returns ErrMaybe/);
+  const usualCauses = expect.stringMatching(/a server answers from outdated state.*; the clerk returns ErrMaybe/);
   expect(() => expectVersionsLinearizable(history)).toThrow(
-    expect.objectContaining({ details: expect.objectContaining({ evidence, hint }) }),
+    expect.objectContaining({ details: expect.objectContaining({ evidence, usualCauses }) }),
   );
 });
 

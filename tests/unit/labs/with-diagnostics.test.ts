@@ -1,12 +1,11 @@
 import { expect, test } from 'vitest';
-import { rootCauseOf } from '../../../src/failures/explain/root-cause-of.ts';
-import { SourceFiles } from '../../../src/failures/own-code/source-files.ts';
 import { describeLostLock, describeStall } from '../../../src/harness/nodes/go/describe-stall.ts';
 import { describeWarning } from '../../../src/harness/nodes/go/describe-warning.ts';
 import type { SimNode } from '../../../src/harness/nodes/sim-node.ts';
 import { conditionsOf } from '../../../src/testkit/lab-test/conditions.ts';
 import { signatureOf } from '../../../src/testkit/lab-test/signature.ts';
 import type { RunFailure } from '../../../src/testkit/lab-test/test-run.ts';
+import { unsentFindings } from '../../../src/testkit/lab-test/unsent-fields.ts';
 import { withDiagnostics } from '../../../src/testkit/lab-test/with-diagnostics.ts';
 import { worded } from '../../../src/testkit/lab-test/worded.ts';
 
@@ -31,29 +30,18 @@ test('a service that completes no operation keeps its own place, and its own hin
   expect(hint).toMatch(/^its own hint\nThe warning may be unrelated/);
 });
 
-test('a value that an RPC has lost leads the hint as a fact, however much the program has got done', () => {
+test('a value that an RPC has lost is one warning, and no word or line of the failure', () => {
   const lost = describeWarning('labs warning: an RPC has lost the value of the field term of Entry');
-  const failure = worded(withDiagnostics(FAILURE, [...WARNINGS, { ...lost, node: {} as SimNode }], { commits: 30 }));
-  expect(failure).toMatchObject({ cause: 'unsent-field', stack: 'field term of Entry' });
-  expect(failure.hint).toMatch(/^an RPC has lost.*capitalize the field term of the struct Entry.*\nits own hint$/);
-  expect(failure.actual).not.toContain('gid');
-});
-
-test.each([
-  ['no receiver reads', [], /^its own hint\nan RPC has lost/, []],
-  ['a receiver reads', [{ role: 'mistake', rule: 'export-fields' }], /^an RPC has lost/, ['unsent field note']],
-])('a lost value leads the hint and joins failures only if it is read: %s it', (_, keyEvents, hint, keys) => {
-  const lost = describeWarning('labs warning: an RPC has lost the value of the field note of Args');
-  const failure = withDiagnostics(FAILURE, [{ ...lost, node: {} as SimNode }]);
-  const full = { code: {}, stall: [], wrongStep: keyEvents[0], explanation: { keyEvents, run: { record: {} } } };
-  const rootCause = rootCauseOf(failure, new SourceFiles('.'), full);
-  expect(worded({ ...failure, rootCause }).hint).toMatch(hint);
-  expect(rootCause.keys).toEqual(keys);
-  const withoutHints = { ...full, explanation: { ...full.explanation, keyEvents: [] } };
-  const wordless = rootCauseOf(failure, new SourceFiles('.'), withoutHints);
-  expect(wordless).toEqual({ ...rootCause, mistake: undefined });
-  const stackWith = (cause) => worded({ ...failure, stack: 'its own stack', rootCause: cause }).stack;
-  expect(stackWith(wordless)).toBe(stackWith(rootCause));
+  const diagnostics = [...WARNINGS, ...[0, 1].map((id) => ({ ...lost, node: { id } as SimNode }))];
+  expect(worded(withDiagnostics(FAILURE, diagnostics, { commits: 30 }))).toEqual(FAILURE);
+  expect(unsentFindings(diagnostics, { nowMs: 5, event: 2 })).toMatchObject([
+    {
+      reason: 'unsent field',
+      message: 'an RPC has lost the value of the field term of Entry',
+      hint: expect.stringContaining('capitalize the field term of the struct Entry'),
+      stack: 'field term of Entry',
+    },
+  ]);
 });
 
 test('a lock whose owner has returned needs no long wait to be named, and changes no verdict', () => {

@@ -159,11 +159,12 @@ test('a passing part with many warnings fits a screen, and says what it leaves o
 });
 
 test('general advice gives way to a hint about the run, and a long value is cut with a mark', () => {
-  const hint = 'check and act in one critical section\nUsual causes: one thing\nUsual causes: another';
+  const specificHint = 'check and act in one critical section';
+  const hint = `${specificHint}\nUsual causes: one thing\nUsual causes: another`;
   const textWith = (lines, facts = {}) => {
     const actual = Array.from({ length: lines }, (_, line) => `fact ${line + 1}`).join('\n');
     return reportText(
-      documentOf([part('2A', [failed('2A/a', [], { actual, hint, ...facts })])]),
+      documentOf([part('2A', [failed('2A/a', [], { actual, hint, specificHint, ...facts })])]),
       new Chalk({ level: 0 }),
     );
   };

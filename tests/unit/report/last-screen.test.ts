@@ -31,6 +31,7 @@ const PANIC = {
   message: 'panic: index out of range [-1]',
   actual: 'panic: index out of range [-1]',
   hint: 'Usual causes: an index that counts from the snapshot',
+  specificHint: '',
   rootCause: {
     keys: [],
     lines: [],

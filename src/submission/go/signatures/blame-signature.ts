@@ -57,7 +57,15 @@ export function blameSignature(program: Suspects, failure: RunFailure, hasOwnFra
     const actual = found?.text ?? 'there is no such declaration';
     // The panic was raised in our code, and advice on it would mislead.
     const { thrown: _, ...rest } = failure;
-    return { ...rest, message: `${name} ${fault}`, expected, actual, hint, stack: places.join('\n') };
+    return {
+      ...rest,
+      observed: 'wrong-signature',
+      message: `${name} ${fault}`,
+      expected,
+      actual,
+      hint,
+      stack: places.join('\n'),
+    };
   }
   // These end no run at once: a call fails, or a function gets a zero value.
   const suspects = [

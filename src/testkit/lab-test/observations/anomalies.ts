@@ -10,7 +10,8 @@ import {
 } from '../../../checker/kv-history.ts';
 import type { RecordedRun } from '../observed-run/recorded-run.ts';
 import { aCall } from './calls.ts';
-import { type Call, callsOf, endedCalls, fieldsOf, isCut, kind, ROUNDING_MS } from './queries.ts';
+import { kind } from './kind.ts';
+import { type Call, callsOf, endedCalls, fieldsOf, isCut, ROUNDING_MS } from './queries.ts';
 
 type Op = 'get' | 'put' | 'append';
 

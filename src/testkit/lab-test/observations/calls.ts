@@ -2,6 +2,7 @@
 
 import { isWhole } from '../is-whole.ts';
 import type { RecordedRun } from '../observed-run/recorded-run.ts';
+import { kind, type NodeName, seconds } from './kind.ts';
 import {
   type Call,
   callsOf,
@@ -12,10 +13,7 @@ import {
   idsOf,
   isCut,
   isSameText,
-  kind,
-  type NodeName,
   ROUNDING_MS,
-  seconds,
 } from './queries.ts';
 
 const RESULT_CHARS_MAX = 200;

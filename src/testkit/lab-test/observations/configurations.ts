@@ -16,7 +16,8 @@ import {
   showConfig,
   wholeOf,
 } from './config-values.ts';
-import { callsOf, endedCalls, idsOf, isCut, kind, kindUnless, type NodeName, ROUNDING_MS } from './queries.ts';
+import { kind, kindUnless, type NodeName } from './kind.ts';
+import { callsOf, endedCalls, idsOf, isCut, ROUNDING_MS } from './queries.ts';
 
 /** A configuration that the record has cut may be any one. */
 const configKind = kindUnless((run) => endedCalls(run, 'query').some(({ result }) => isCut(result)));

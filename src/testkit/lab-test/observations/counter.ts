@@ -1,18 +1,8 @@
 // What the replicas of a counter answer, in the lab of the replicated state machine.
 
 import type { RecordedRun } from '../observed-run/recorded-run.ts';
-import {
-  callsOf,
-  endedCalls,
-  fieldsOf,
-  idsOf,
-  isSameText,
-  kind,
-  type NodeName,
-  parsed,
-  ROUNDING_MS,
-  seconds,
-} from './queries.ts';
+import { kind, type NodeName, seconds } from './kind.ts';
+import { callsOf, endedCalls, fieldsOf, idsOf, isSameText, parsed, ROUNDING_MS } from './queries.ts';
 
 /** The calls of `submit` that have returned. */
 function outcomesOf(run: RecordedRun, node?: NodeName) {

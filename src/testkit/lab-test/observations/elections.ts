@@ -1,7 +1,8 @@
 // What Raft's servers say about their terms and roles.
 
 import type { RecordedRun } from '../observed-run/recorded-run.ts';
-import { idsOf, kind, type NodeName, ROUNDING_MS, seconds, stepsOf, usualCauses } from './queries.ts';
+import { kind, type NodeName, seconds } from './kind.ts';
+import { idsOf, ROUNDING_MS, stepsOf } from './queries.ts';
 import { answersOf, electionOf, isCutOff, mayMention, rolesOf } from './raft-queries.ts';
 
 /** What a server has last said of itself. One that is down, or whose getState returns a promise, has no term. */
@@ -13,9 +14,8 @@ export interface ShownRole {
 
 type InTerm = { node: NodeName; term: number };
 
-const HEARTBEATS_HINT = usualCauses(
-  'the leader sends no heartbeat to a server while an earlier RPC is outstanding, which can take seconds; a heartbeat is ignored',
-);
+const HEARTBEAT_CAUSES =
+  'the leader sends no heartbeat to a server while an earlier RPC is outstanding, which can take seconds; a heartbeat is ignored';
 
 function hasLed({ node, term }: InTerm, run: RecordedRun): boolean {
   return electionOf(run, node, term) !== undefined;
@@ -89,7 +89,7 @@ export const ELECTIONS = {
       message: `${node} claims to be leader without a majority`,
       expected: `no leader among ${side.join(', ')}: they are not a majority of ${size} servers`,
       actual: `${node} claims to be leader of term ${term}${successor ? `, and ${successor.node} of term ${successor.term}` : ''}`,
-      hint: successor && HEARTBEATS_HINT,
+      hint: successor && HEARTBEAT_CAUSES,
     }),
     holdsIn: ({ node, term, successor }, run) =>
       rolesOf(run, node, Infinity).some((role) => role.isLeader && role.term === term) &&
@@ -103,7 +103,7 @@ export const ELECTIONS = {
       message: `${node} became leader of term ${term} after ${voter.node} had moved on to term ${voter.term}`,
       expected: `${voter.node}, which is in term ${voter.term}, rejects the RequestVote of term ${term}`,
       actual: `${node} claims to be leader of term ${term}`,
-      hint: usualCauses('a RequestVote with a stale term is granted (Figure 2, RequestVote, receiver rule 1)'),
+      usualCauses: 'a RequestVote with a stale term is granted (Figure 2, RequestVote, receiver rule 1)',
     }),
     holdsIn: ({ node, term, voter }, run) => {
       const elected = electionOf(run, node, term) ?? 0;
@@ -143,7 +143,7 @@ export const ELECTIONS = {
       }
       const causes =
         'a higher term in a reply to RequestVote or AppendEntries is ignored; a rejection does not carry the receiver’s term (Figure 2, All Servers)';
-      return withinMs === undefined ? words : { ...words, hint: usualCauses(causes) };
+      return withinMs === undefined ? words : { ...words, usualCauses: causes };
     },
     holdsIn: ({ node, term, ahead, since, hasInstalled }, run) =>
       term < ahead.term &&
@@ -199,7 +199,7 @@ export const ELECTIONS = {
           message: `the term changed while replies from ${slow} were slow`,
           expected,
           actual: roles,
-          hint: HEARTBEATS_HINT,
+          usualCauses: HEARTBEAT_CAUSES,
         };
       if (changes === 1) return { message: 'the term changed although nothing failed', expected, actual: roles };
       const actual = `${roles}; the term has changed at least ${changes} times since ${seconds(sinceMs)}`;
@@ -230,7 +230,7 @@ export const ELECTIONS = {
       message: 'no series of commands was committed within one term',
       expected: `one of ${attempts} attempts succeeds, with the same leader and term from its beginning to its end`,
       actual: showRoles(now) || 'none did',
-      hint: usualCauses('elections keep starting although nothing fails; start() returns another term than getState()'),
+      usualCauses: 'elections keep starting although nothing fails; start() returns another term than getState()',
     }),
     holdsIn: ({ attempts, now }, run) =>
       new Set(answersOf(run, 'start').map(({ atMs }) => atMs)).size >= attempts &&

@@ -14,8 +14,9 @@ import {
   showDifference,
   showMoment,
 } from './job-state.ts';
+import { kind, type NodeName } from './kind.ts';
 import { isOutputName, keyOf, sortedLinesOf, TESTERS_FILES } from './output-files.ts';
-import { cut, kind, type NodeName, stepsOf } from './queries.ts';
+import { cut, stepsOf } from './queries.ts';
 
 /** What a worker does to an output file that is complete. */
 export type FileChange =

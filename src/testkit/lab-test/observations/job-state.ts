@@ -3,8 +3,9 @@
 import type { TaskKind } from '../../../sdk/programs/worker.ts';
 import { filesAt, type RecordedTask, tasksOf } from '../observed-run/recorded-job.ts';
 import type { RecordedRun } from '../observed-run/recorded-run.ts';
+import { type NodeName, seconds } from './kind.ts';
 import { outputsAmong, sortedLinesOf } from './output-files.ts';
-import { cut, isSameText, type NodeName, ROUNDING_MS, seconds, stepsOf } from './queries.ts';
+import { cut, isSameText, ROUNDING_MS, stepsOf } from './queries.ts';
 
 export const COORDINATOR = 'coordinator';
 const SHOWN_CHARS = 60;

@@ -23,7 +23,8 @@ import {
   TASK_STATES,
   type Task,
 } from './job-state.ts';
-import { kind, type NodeName, ROUNDING_MS, seconds, stepsOf } from './queries.ts';
+import { kind, type NodeName, seconds } from './kind.ts';
+import { ROUNDING_MS, stepsOf } from './queries.ts';
 
 /** A process that has ended itself with an error. */
 export interface ErrorExit {

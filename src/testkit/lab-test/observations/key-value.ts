@@ -2,7 +2,8 @@
 
 import type { RecordedRun } from '../observed-run/recorded-run.ts';
 import { asJson, type NamedCall, returnsOf, rpcsOf, showReturn } from './calls.ts';
-import { callsOf, isSameText, kind, type NodeName, ROUNDING_MS, seconds, stepsOf } from './queries.ts';
+import { kind, type NodeName, seconds } from './kind.ts';
+import { callsOf, isSameText, ROUNDING_MS, stepsOf } from './queries.ts';
 
 function kilobytes(bytes: number): string {
   return `${Math.round(bytes / 1_000)} kB`;

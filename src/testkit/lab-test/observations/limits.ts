@@ -2,7 +2,8 @@
 
 import { Disk } from '../../../harness/storage/disk.ts';
 import type { RecordedRun } from '../observed-run/recorded-run.ts';
-import { endedCalls, idsOf, isCut, kind, type NodeName, savedSnapshot, type Words } from './queries.ts';
+import { kind, type NodeName, type Words } from './kind.ts';
+import { endedCalls, idsOf, isCut, savedSnapshot } from './queries.ts';
 import { lastIndexIn } from './raft-queries.ts';
 
 type SavedPart = 'state' | 'snapshot' | 'both';

@@ -4,7 +4,8 @@ import { showNumber } from '../../../base/show-number.ts';
 import type { RecordedRun } from '../observed-run/recorded-run.ts';
 import { isResult } from './calls.ts';
 import { isShown } from './elections.ts';
-import { callsOf, endedCalls, isSameText, kind, type NodeName, seconds, stepsOf, usualCauses } from './queries.ts';
+import { kind, type NodeName, seconds } from './kind.ts';
+import { callsOf, endedCalls, isSameText, stepsOf } from './queries.ts';
 import {
   answersOf,
   deliveredIn,
@@ -103,9 +104,8 @@ export const LOGS = {
       message: `${node} went back to an older snapshot`,
       expected: `no snapshot older than index ${reached}, which ${node} has applied`,
       actual: `${node} delivered a snapshot that ends at index ${index}`,
-      hint: usualCauses(
+      usualCauses:
         'an InstallSnapshot is accepted although it does not go beyond what the server has applied (Raft §7); a snapshot is delivered after later entries, or one that the service made itself is handed back to it',
-      ),
     }),
     holdsIn: ({ node, index, reached }, run) =>
       index < reached &&
@@ -121,9 +121,8 @@ export const LOGS = {
             message: `${seen.node} has a snapshot that the service did not create`,
             expected: 'exactly the data that the service passed to snapshot()',
             actual: JSON.stringify(seen.data),
-            hint: usualCauses(
+            usualCauses:
               'the snapshot is not saved together with the trimmed log; a later save of the state replaces it with an empty one; InstallSnapshot or the message to the service does not carry its data',
-            ),
           }
         : {
             message: `${seen.node} delivered a snapshot with the wrong index`,
@@ -306,9 +305,8 @@ export const LOGS = {
             message: `a command was committed at log index ${index} instead of ${wanted}`,
             expected: `index ${wanted}: the log may hold only client commands`,
             actual: `index ${index}`,
-            hint: usualCauses(
+            usualCauses:
               'a new leader appends a no-op entry, which the course’s tests do not allow; the first index is not 1',
-            ),
           },
     holdsIn: ({ index, wanted, orLater }, run) => {
       const accepted = acceptances(run).filter((each) => each.index === index);

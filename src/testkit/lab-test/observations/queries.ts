@@ -1,7 +1,8 @@
 import type { RecordedRun } from '../observed-run/recorded-run.ts';
 import type { RecordedStep, RunRecord } from '../observed-run/run-record.ts';
+import type { NodeName } from './kind.ts';
 
-// What a kind of observation is made of: the questions that its verifier asks about a recorded run, and its words.
+// The questions that verifiers ask about a recorded run.
 
 /** A record has its times to the microsecond. */
 export const ROUNDING_MS = 0.01;
@@ -85,45 +86,4 @@ export function clientOperations(record: RunRecord): Call[] {
 export function savedSnapshot({ record: { steps, texts } }: RecordedRun, id: number): string {
   const saves = steps.flatMap(({ node, persists = [] }) => (node === id ? persists : []));
   return texts[saves.findLast(({ snapshot }) => snapshot !== undefined)?.snapshot ?? -1] ?? '';
-}
-
-/** An observation as people read it. All of it but the hint must follow from the observation's values. */
-export interface Words {
-  /** One sentence that says what was seen. */
-  message: string;
-  expected: string;
-  actual: string;
-  /** A guess at the cause. It takes the place of the rule's usual causes, and is never sent with a mark. */
-  hint?: string | undefined;
-}
-
-/** One sort of thing that a check can see in a run. */
-export interface Kind<Values> {
-  words(values: Values): Words;
-  /** Tells whether the run shows what the words say. The run ends at the event at which the check has noticed it. */
-  holdsIn(values: Values, run: RecordedRun): boolean;
-}
-
-export function kind<Values>(definition: Kind<Values>): Kind<Values> {
-  return definition;
-}
-
-/** Makes kinds whose verifiers need more than some records have. Such a record refutes nothing. */
-export function kindUnless(hasGaps: (run: RecordedRun) => boolean): typeof kind {
-  return ({ words, holdsIn }) => ({ words, holdsIn: (values, run) => hasGaps(run) || holdsIn(values, run) });
-}
-
-/** The name of a node, such as `server 2`. */
-export type NodeName = string;
-
-/** `2 s`, or `0.5 s`. */
-export function seconds(ms: number): string {
-  return `${Number((ms / 1000).toFixed(1))} s`;
-}
-
-export const USUAL_CAUSES = 'Usual causes: ';
-
-/** The hint of a failure whose run does not show its cause. */
-export function usualCauses(causes: string | undefined): string {
-  return causes === undefined ? '' : `${USUAL_CAUSES}${causes}`;
 }

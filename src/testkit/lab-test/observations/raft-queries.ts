@@ -2,7 +2,8 @@
 
 import type { RecordedRun } from '../observed-run/recorded-run.ts';
 import type { RecordedStep, TextId } from '../observed-run/run-record.ts';
-import { endedCalls, fieldsOf, idsOf, isCut, type NodeName, parsed, stepsOf } from './queries.ts';
+import type { NodeName } from './kind.ts';
+import { endedCalls, fieldsOf, idsOf, isCut, parsed, stepsOf } from './queries.ts';
 
 /** Empty unless the text is a JSON object that the record has not cut. */
 export function fieldsIn(run: RecordedRun, text: TextId | undefined): Record<string, unknown> {

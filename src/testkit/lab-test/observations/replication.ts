@@ -1,7 +1,8 @@
 // Whether the requests of clients go through the log of a replicated service.
 
 import { aCall, isCall, type NamedCall, type ReturnedCall, returnsOf, showCall, showReturn } from './calls.ts';
-import { callsOf, kind, type NodeName, seconds, stepsOf } from './queries.ts';
+import { kind, type NodeName, seconds } from './kind.ts';
+import { callsOf, stepsOf } from './queries.ts';
 import { lastIndexIn } from './raft-queries.ts';
 
 export const REPLICATION = {

@@ -1,8 +1,9 @@
 import type { Body } from '../observed-run/maelstrom-message.ts';
 import { exchangesOf, hasGaps, PIPE_MS, type RecordedExchange } from '../observed-run/recorded-exchanges.ts';
 import type { RecordedRun } from '../observed-run/recorded-run.ts';
+import { kindUnless, type NodeName } from './kind.ts';
 import { formatBody } from './maelstrom-words.ts';
-import { kindUnless, type NodeName, ROUNDING_MS } from './queries.ts';
+import { ROUNDING_MS } from './queries.ts';
 
 /** A line's way between a client and a node takes at most this long. */
 export const WAY_MS = PIPE_MS[1] + ROUNDING_MS;

@@ -4,19 +4,8 @@ import { key2shard } from '../../../sdk/shardkv.ts';
 import type { ShardConfig } from '../../../sdk/shardkv1.ts';
 import type { RecordedRun } from '../observed-run/recorded-run.ts';
 import { rpcsOf } from './calls.ts';
-import {
-  type Call,
-  callsOf,
-  endedCalls,
-  idsOf,
-  isCut,
-  kind,
-  type NodeName,
-  parsed,
-  ROUNDING_MS,
-  savedSnapshot,
-  seconds,
-} from './queries.ts';
+import { kind, type NodeName, seconds } from './kind.ts';
+import { type Call, callsOf, endedCalls, idsOf, isCut, parsed, ROUNDING_MS, savedSnapshot } from './queries.ts';
 
 /** The gid of each node, by its id. Both sharded labs name their servers as the course's tester does. */
 function gidsOf({ record }: RecordedRun): number[] {

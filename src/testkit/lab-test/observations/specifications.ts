@@ -1,7 +1,8 @@
 // Results that the level of a lecturer's lab forbids, or its demand for convergence.
 
 import { type ReturnedCall, returnsOf, type SuspectResult, showReturn } from './calls.ts';
-import { isCut, kind } from './queries.ts';
+import { kind } from './kind.ts';
+import { isCut } from './queries.ts';
 
 export const SPECIFICATIONS = {
   /** `reason` and `witness` are those of `labs check`. `last` is the call that has completed the anomaly. */

@@ -3,8 +3,8 @@
 import { type Body, ENVELOPE, isNothing, parseMessage } from '../observed-run/maelstrom-message.ts';
 import { exchangesOf, linesOf } from '../observed-run/recorded-exchanges.ts';
 import type { RecordedRun } from '../observed-run/recorded-run.ts';
+import type { NodeName } from './kind.ts';
 import { type Figures, formatBody, formatCost, formatFigures, formatTime, formatValue } from './maelstrom-words.ts';
-import type { NodeName } from './queries.ts';
 import { findExchange, kindOfLines, listOf, requestsOf, type SeenExchange, WAY_MS } from './seen-exchange.ts';
 
 /** An element of a set, with the name that its workload has for it, or a transaction's write. */

@@ -2,7 +2,8 @@
 
 import type { RecordedRun } from '../observed-run/recorded-run.ts';
 import type { RecordedMessage } from '../observed-run/run-record.ts';
-import { idsOf, kind, type NodeName, stepsOf } from './queries.ts';
+import { kind, type NodeName } from './kind.ts';
+import { idsOf, stepsOf } from './queries.ts';
 import { deliveredIn, electionOf, fieldsIn, mayHaveReached, mayMention, rolesOf, sinceBoot } from './raft-queries.ts';
 
 /** The messages that a node has sent, or has replied to, in an event. */

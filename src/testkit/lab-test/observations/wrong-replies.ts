@@ -5,8 +5,8 @@ import { LEVELS } from '../../../checker/registry.ts';
 import { identityOf, isNothing, isObject } from '../observed-run/maelstrom-message.ts';
 import { exchangesOf, type RecordedExchange } from '../observed-run/recorded-exchanges.ts';
 import type { RecordedRun } from '../observed-run/recorded-run.ts';
+import { seconds } from './kind.ts';
 import { formatTime, formatValue } from './maelstrom-words.ts';
-import { seconds } from './queries.ts';
 import { findExchange, kindOfLines, listOf, requestsOf, type SeenExchange, WAY_MS } from './seen-exchange.ts';
 
 /** A message at an offset of a log, as one reply shows it. `msg` is as `formatValue` writes it. */
