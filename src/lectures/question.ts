@@ -37,11 +37,10 @@ export type Question = { id: string; play(stage: Stage): Promise<string> } & Scr
 
 type Entry<Cast> = Play<Cast> & Script & Partial<Setting> & DecidingRule;
 
-/** What was seen, in a few words. If there are only two outcomes, true stands for the answer and false for the anomaly. */
-type Seen = string | boolean;
-
-/** Plays the schedule, after the subject's set-up or without it. */
-type Play<Cast> = { play(stage: Stage, cast: Cast): Promise<Seen> } | { playWithOwnSetUp(stage: Stage): Promise<Seen> };
+/** Plays the schedule, after the subject's set-up or without it, and says in a few words what was seen. */
+type Play<Cast> =
+  | { play(stage: Stage, cast: Cast): Promise<string> }
+  | { playWithOwnSetUp(stage: Stage): Promise<string> };
 
 /** The rule is switched off by a planted bug of the system, or by a change that only this question knows. */
 type DecidingRule = { plantedBug: string } | RuleOff;
@@ -80,11 +79,8 @@ export function askedAfter<Cast>(
   byId: Record<string, Entry<NoInfer<Cast>>>,
 ): Question[] {
   return Object.entries(byId).map(([id, entry]) => {
-    const play = async (stage: Stage) => {
-      const seen = await ('play' in entry ? entry.play(stage, await setUp(stage)) : entry.playWithOwnSetUp(stage));
-      if (typeof seen === 'string') return seen;
-      return seen ? entry.answer : entry.anomaly;
-    };
+    const play = async (stage: Stage) =>
+      'play' in entry ? entry.play(stage, await setUp(stage)) : entry.playWithOwnSetUp(stage);
     return { id, system, topology, ...entry, play };
   });
 }

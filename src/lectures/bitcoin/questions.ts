@@ -79,7 +79,7 @@ export const BITCOIN_QUESTIONS = askedAfter(nameParties, people, threeRegions, {
       const chains = await Promise.all([0, 1, 2, 3, 4].map((peer) => chainOf(stage, peer)));
       const isAgreed = chains.every(({ hashes }) => hashes.includes(longer));
       stage.note(`the minority ${isAgreed ? 'has switched to the longer chain' : 'stays on its own chain'}`);
-      return isAgreed;
+      return isAgreed ? 'the one with more work, for everybody' : 'both, forever';
     },
     answer: 'the one with more work, for everybody',
     rule: 'peers switch to the longest fork once they see it (lecture 19, how is a fork resolved?)',
@@ -104,7 +104,7 @@ export const BITCOIN_QUESTIONS = askedAfter(nameParties, people, threeRegions, {
       await noteHeights(stage, { majority: 0, minority: 3 });
       stage.connectAll();
       await blocks(stage, 15);
-      return z.isPaid(payment);
+      return (await z.isPaid(payment)) ? 'yes: the payment is in the chain again' : 'no: the payment is forgotten';
     },
     answer: 'yes: the payment is in the chain again',
     rule: 'peers put the transactions of an abandoned fork back into their list for the next block (beyond lecture 19, how is a fork resolved?)',
@@ -245,7 +245,9 @@ export const BITCOIN_QUESTIONS = askedAfter(nameParties, people, threeRegions, {
     question: 'A miner has found a nonce, and gives itself twice the reward. Does it get the money?',
     async play(stage) {
       const block = await stage.call(stage.node('attacker'), 'mineGreedily');
-      return (await showBlock(stage, 0, block, 'a block with twice the reward')) !== null;
+      return (await showBlock(stage, 0, block, 'a block with twice the reward')) === null
+        ? 'yes, out of nothing'
+        : 'no: the others refuse the block';
     },
     answer: 'no: the others refuse the block',
     rule: 'all transactions of a new block are valid, also the one that pays its miner (lecture 19, validation checks)',
@@ -269,7 +271,9 @@ export const BITCOIN_QUESTIONS = askedAfter(nameParties, people, threeRegions, {
       }
       const inVain = chain.abandoned / (chain.blocks.length + chain.abandoned);
       stage.note(`${chain.abandoned} of ${chain.blocks.length - 1 + chain.abandoned} blocks were found in vain`);
-      return inVain < 0.02;
+      return inVain < 0.02
+        ? 'nearly all blocks stay in the chain'
+        : 'many blocks are found in vain, and forks are common';
     },
     answer: 'nearly all blocks stay in the chain',
     rule: 'a block reaches all peers long before the next one is found (lecture 19: could 10 minutes be made much shorter?)',
@@ -296,7 +300,7 @@ export const BITCOIN_QUESTIONS = askedAfter(nameParties, people, threeRegions, {
       await blocks(stage, 20);
       const found = (await chainOf(stage, 0)).blocks.length - before;
       stage.note(`in the next 200 minutes: ${await paceOf(stage, found)}`);
-      return found < 50;
+      return found < 50 ? 'no: the rate soon falls again' : 'yes: a block every few minutes';
     },
     answer: 'no: the rate soon falls again',
     rule: 'the difficulty follows the time that the last blocks took (lecture 19: if lots of miners join)',
@@ -320,7 +324,7 @@ export const BITCOIN_QUESTIONS = askedAfter(nameParties, people, threeRegions, {
       stage.note(
         `Z ${isBelieved ? 'accepts the proof' : 'rejects the proof: from Y→Z, it misses the root in the header'}`,
       );
-      return !isBelieved;
+      return !isBelieved ? 'no: the proof leads to another hash' : 'yes, and ships for nothing';
     },
     answer: 'no: the proof leads to another hash',
     rule: 'hashes lead from a transaction to the Merkle root in the block’s header (lecture 19: block headers vs txn data)',
@@ -346,7 +350,7 @@ export const BITCOIN_QUESTIONS = askedAfter(nameParties, people, threeRegions, {
       stage.separate(nodes('Z'), nodes('peer 1', 'peer 2', 'attacker'));
       await Promise.all([y.sends(toQ, 0), y.sends(toZ, 3)]);
       await blocks(stage, 40);
-      return !(await z.isPaid(toZ));
+      return (await z.isPaid(toZ)) ? 'yes: Z ships, and is not paid' : 'no: the good peer knows a chain with more work';
     },
     answer: 'no: the good peer knows a chain with more work',
     rule: 'only the longest chain counts, and one good peer is enough to hear of it (lecture 19: one good peer and many colluding bad peers)',

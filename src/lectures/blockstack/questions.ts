@@ -173,7 +173,9 @@ export const BLOCKSTACK_QUESTIONS = askedAbout(people, threeRegions, {
       const zone = await ask<string>(stage, 'bob', 'zoneHash');
       await ask(stage, 'bob', 'send', { op: 'update', name: 'bob', zone }, 0, 1);
       await settle(stage);
-      return (await ask(stage, 'alice', 'read', 'bob', 'todo', 'list')) === null;
+      return (await ask(stage, 'alice', 'read', 'bob', 'todo', 'list')) === null
+        ? 'no: the name has ended'
+        : 'yes: the name works again';
     },
     answer: 'no: the name has ended',
     rule: 'a revoked name stays revoked, whoever has its key (Blockstack’s wire format; lecture 20, what if I suspect loss?)',

@@ -43,7 +43,7 @@ export const ETHEREUM_QUESTIONS = askedAfter(castOf, people, threeRegions, {
       await blocks(stage, 3);
       const roots = await Promise.all(stage.system.servers.map(async (node) => (await viewOf(stage, node)).stateRoot));
       stage.note(`hashes of the three states: ${roots.map((root) => root.slice(-4)).join(', ')}`);
-      return new Set(roots).size === 1;
+      return new Set(roots).size === 1 ? 'yes, to the last bit' : 'no: each miner is alone with its chain';
     },
     answer: 'yes, to the last bit',
     rule: 'contracts are deterministic: they see the time of the block, and not the clock of the node (lecture 21, limitations)',
@@ -210,7 +210,9 @@ export const ETHEREUM_QUESTIONS = askedAfter(castOf, people, threeRegions, {
       const casino = await house.deploys('Casino', [], { value: 1_000 });
       await house.calls(casino, 'offer', [await house.reads(casino, 'seal', SECRET)]);
       const word = await q.looksInto(casino, ENVELOPE_SLOT);
-      return BigInt(word) !== BigInt(SECRET);
+      return BigInt(word) === BigInt(SECRET)
+        ? 'yes: a node has the whole state, and shows it'
+        : 'no: the state has only its hash';
     },
     answer: 'no: the state has only its hash',
     rule: 'there is no secret data on a blockchain, so a contract keeps only the hash of a long random number (lecture 21, limitations)',

@@ -121,7 +121,7 @@ export const FARM_QUESTIONS = askedAbout(farm, rack, {
       };
       await Promise.all([run(one, 'x', 'y'), run(two, 'y', 'x')]);
       const { x, y } = await stage.read(reader, 'x', 'y');
-      return !(x === '1' && y === '1');
+      return x === '1' && y === '1' ? 'yes: x = 1 and y = 1' : 'no: at most one of them is 1';
     },
     answer: 'no: at most one of them is 1',
     plantedBug: 'F01',
@@ -181,7 +181,7 @@ export const FARM_QUESTIONS = askedAbout(farm, rack, {
       await stage.write(writer, KEY, 'value');
       stage.crash(replicasOf(stage)[0]);
       await stage.sleep(100);
-      return (await stage.read(reader, KEY))[KEY] === 'value';
+      return (await stage.read(reader, KEY))[KEY] === 'value' ? 'yes: the write is there' : 'no: the write is lost';
     },
     answer: 'yes: the write is there',
     plantedBug: 'F04',
@@ -198,7 +198,7 @@ export const FARM_QUESTIONS = askedAbout(farm, rack, {
       await stage.sleep(100);
       stage.crash(replicasOf(stage)[0]);
       await stage.sleep(100);
-      return (await stage.read(reader, KEY))[KEY] === 'value';
+      return (await stage.read(reader, KEY))[KEY] === 'value' ? 'in the memory of the backups' : 'nowhere';
     },
     answer: 'in the memory of the backups',
     rule: 'a backup installs the writes of a record before the record is truncated (paper, section 4, figure 4)',
@@ -216,7 +216,9 @@ export const FARM_QUESTIONS = askedAbout(farm, rack, {
       await stage.write(writer, KEY, 'value');
       crashWithMessages(stage, writer, ...replicasOf(stage).slice(1));
       await stage.sleep(100);
-      return (await stage.read(reader, KEY))[KEY] === 'value';
+      return (await stage.read(reader, KEY))[KEY] === 'value'
+        ? 'yes, the primary knows'
+        : 'no, though it was confirmed';
     },
     answer: 'yes, the primary knows',
     rule: 'the coordinator says “yes” when one COMMIT-PRIMARY is safe in a primary’s log (lecture 14, fault tolerance)',
@@ -234,7 +236,7 @@ export const FARM_QUESTIONS = askedAbout(farm, rack, {
       await stage.write(writer, KEY, 'value');
       crashWithMessages(stage, writer, replicasOf(stage)[0]);
       await stage.sleep(100);
-      return (await stage.read(reader, KEY))[KEY] === 'value';
+      return (await stage.read(reader, KEY))[KEY] === 'value' ? 'they complete the transaction' : 'they drop the write';
     },
     answer: 'they complete the transaction',
     rule: 'a COMMIT-BACKUP in the log is evidence that the coordinator decided to commit (lecture 14, fault tolerance)',
@@ -261,7 +263,7 @@ export const FARM_QUESTIONS = askedAbout(farm, rack, {
       await stage.sleep(LOCKED_MS);
       stage.crash(one);
       await stage.sleep(100);
-      return (await stage.read(reader, KEY))[KEY] === null;
+      return (await stage.read(reader, KEY))[KEY] === null ? 'no, it aborts' : 'yes, with a write that should not be';
     },
     answer: 'no, it aborts',
     rule: 'a complete set of LOCK records does not tell that the transaction committed: maybe VALIDATE failed (lecture 14, fault tolerance)',
@@ -286,7 +288,7 @@ export const FARM_QUESTIONS = askedAbout(farm, rack, {
       await stage.sleep(100);
       const written = stage.write(two, KEY, 'value').then(({ status }) => status);
       const outcome = await Promise.race([written, stage.sleep(5_000)]);
-      return outcome === 'done';
+      return outcome === 'done' ? 'no: recovery ends the transaction' : 'yes: nobody can write it any more';
     },
     answer: 'no: recovery ends the transaction',
     rule: 'recovery decides every transaction whose coordinator has failed (paper, section 5.3)',
@@ -335,7 +337,9 @@ export const FARM_QUESTIONS = askedAbout(farm, rack, {
       stage.restart(...stage.world.nodes);
       await stage.write(reader, 'y', 'another value');
       stage.leaveOut(/^\w+: y |^[\w -]+ y\b/);
-      return (await stage.read(reader, 'x')).x === 'value';
+      return (await stage.read(reader, 'x')).x === 'value'
+        ? 'the confirmed write is still there'
+        : 'the confirmed write is gone';
     },
     answer: 'the confirmed write is still there',
     rule: 'on re-start, FaRM reads the memory image that batteries let it save (lecture 14, NVRAM)',

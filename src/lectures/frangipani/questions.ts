@@ -89,7 +89,7 @@ export const FRANGIPANI_QUESTIONS = askedAfter(workstationsOf, frangipani, datac
       const startMs = stage.world.nowMs;
       stage.begin();
       for (const each of [ws1, ws2, ws1, ws2]) await stage.call(each, 'read', '/f');
-      return stage.world.nowMs - startMs < 0.01;
+      return stage.world.nowMs - startMs < 0.01 ? 'no, both have a copy' : 'yes, every read waits for the lock';
     },
     answer: 'no, both have a copy',
     rule: 'there are shared read locks as well as exclusive write locks (lecture 12, coherence optimizations)',
@@ -134,7 +134,7 @@ export const FRANGIPANI_QUESTIONS = askedAfter(workstationsOf, frangipani, datac
       const seen = ls(stage, ws2, '/');
       await stage.sleep(50);
       stage.crash(ws1);
-      return !(await seen).includes('?');
+      return (await seen).includes('?') ? 'yes, a name without a file' : 'no, every name has its file';
     },
     answer: 'no, every name has its file',
     rule: 'before the blocks of an operation, the log is written to Petal (lecture 12, crash recovery)',
@@ -232,7 +232,9 @@ export const FRANGIPANI_QUESTIONS = askedAfter(workstationsOf, frangipani, datac
         await stage.call(ws1, 'create', '/mine/temporary');
         await stage.call(ws1, 'remove', '/mine/temporary');
       }
-      return stage.world.nowMs - startMs < 0.01;
+      return stage.world.nowMs - startMs < 0.01
+        ? 'no operation waits for a message'
+        : 'every operation waits for Petal';
     },
     answer: 'no operation waits for a message',
     ...LOG_WRITTEN_AT_ONCE,

@@ -97,7 +97,9 @@ export const GFS_QUESTIONS = askedAfter(fileWithA, gfs, datacenter, {
       stage.begin();
       await Promise.all([stage.call(c1, 'append', FILE, 'c'), stage.call(c2, 'append', FILE, 'd')]);
       const records = await recordsAt(stage, c1);
-      return ['c', 'd'].every((record) => records.includes(record));
+      return ['c', 'd'].every((record) => records.includes(record))
+        ? 'no: both records are there'
+        : 'yes: one record is gone';
     },
     answer: 'no: both records are there',
     rule: 'the primary picks the offset of every record (lecture 3, record append)',
@@ -118,7 +120,7 @@ export const GFS_QUESTIONS = askedAfter(fileWithA, gfs, datacenter, {
       const { c1, c2, s1: primary, s3: secondary } = await fileWith(stage, 'a', 'rack-3');
       stage.cut({ from: primary, to: secondary });
       await stage.call(c1, 'append', FILE, 'b');
-      return (await recordsAt(stage, c2)).includes('b');
+      return (await recordsAt(stage, c2)).includes('b') ? 'yes: C2 sees b' : 'no: C2 misses b';
     },
     answer: 'yes: C2 sees b',
     plantedBug: 'W01',
@@ -331,7 +333,7 @@ export const GFS_QUESTIONS = askedAfter(fileWithA, gfs, datacenter, {
       stage.crash(c2, ...servers);
       stage.restart(...servers);
       const found = await Promise.race([recordsAt(stage, c1), stage.sleep(2_000)]);
-      return found === 'a';
+      return found === 'a' ? 'yes: a reader gets the record' : 'no: every replica looks stale';
     },
     answer: 'yes: a reader gets the record',
     rule: 'replicas write a new version number to their disks (lecture 3)',
@@ -395,7 +397,7 @@ export const GFS_QUESTIONS = askedAfter(fileWithA, gfs, datacenter, {
       stage.restart(down);
       await stage.sleep(1_000);
       const chunks = await stage.call<number[]>(down, 'handles');
-      return chunks?.length === 0;
+      return chunks?.length === 0 ? 'no: the chunk is gone' : 'yes: the chunk is still there';
     },
     answer: 'no: the chunk is gone',
     rule: 'chunkservers report what they have, and hear what nobody needs (paper, section 4.4)',

@@ -88,7 +88,7 @@ export const MEMCACHE_QUESTIONS = askedAfter(storeV1, memcache, threeRegions, {
       await stage.write(c2, 'k', 'v3');
       await first;
       await stage.sleep(10);
-      return (await valueOfK(stage, c2)) === 'v3';
+      return (await valueOfK(stage, c2)) === 'v3' ? 'yes: C2 reads its own value' : 'no: C2 reads an older value';
     },
     answer: 'yes: C2 reads its own value',
     rule: 'each write has a mark of its own, which only that write clears (stricter than lecture 16, race 3)',

@@ -92,7 +92,7 @@ export const PBFT_QUESTIONS = askedAfter(castOf, pbft, rack, {
       await stage.call(last, 'accuse');
       await stage.sleep(10);
       const { view } = await inspect(stage, R1);
-      return view === 0;
+      return view === 0 ? 'no: they stay in view 0' : 'yes: one liar can depose a primary';
     },
     answer: 'no: they stay in view 0',
     rule: 'a replica joins a view change only when f + 1 others ask for it (PBFT, section 4.5.2)',

@@ -9,7 +9,9 @@ export const DEBUGGING_QUESTIONS = askedAfter(Group.on, raftWith({ hasTimers: tr
       'A student’s servers vote only for a candidate whose log is longer than their own: > in the place of >=. Which symptom does the first test show?',
     whatIf: true,
     async play(_stage, group) {
-      return (await group.leaderWithin(2_000)) !== undefined;
+      return (await group.leaderWithin(2_000)) === undefined
+        ? 'terms go up and up, and nobody gets a vote'
+        : 'none: a leader is elected';
     },
     answer: 'none: a leader is elected',
     rule: 'a candidate’s log must be at least as up to date as the voter’s, so an equal log will do (paper, Figure 2)',
@@ -26,7 +28,9 @@ export const DEBUGGING_QUESTIONS = askedAfter(Group.on, raftWith({ hasTimers: tr
     async playWithOwnSetUp(stage) {
       const group = await Group.ledByS1(stage);
       group.crash('S1');
-      return (await group.leaderWithin(2_000)) !== undefined;
+      return (await group.leaderWithin(2_000)) === undefined
+        ? 'no second leader is elected'
+        : 'another server is elected';
     },
     answer: 'another server is elected',
     rule: 'votedFor belongs to one term, and is reset in the next (paper, Figure 2)',
@@ -66,7 +70,7 @@ export const DEBUGGING_QUESTIONS = askedAfter(Group.on, raftWith({ hasTimers: tr
       group.delay('S2', 'S1', 150);
       await group.timeOut('S1');
       await stage.sleep(HEARTBEATS_MS);
-      return !(await group.view('S1')).isLeader;
+      return (await group.view('S1')).isLeader ? 'yes: it counts the vote of S2 twice' : 'no: it has two votes of five';
     },
     answer: 'no: it has two votes of five',
     rule: 'a majority counts distinct servers (paper, section 5.2)',

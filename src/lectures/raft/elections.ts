@@ -36,7 +36,9 @@ export const ELECTION_QUESTIONS = askedAfter(Group.ledByS1, raftWith({ hasTimers
       group.crash('S4', 'S5');
       await group.submit('S1');
       await stage.sleep(HEARTBEATS_MS);
-      return (await group.view('S1')).executed.length > 0;
+      return (await group.view('S1')).executed.length > 0
+        ? 'yes: three of five are enough'
+        : 'no: it waits for the dead servers';
     },
     answer: 'yes: three of five are enough',
     rule: 'a leader proceeds as soon as it has a majority, so 2f+1 servers tolerate f failures (lecture 5)',
@@ -201,7 +203,9 @@ export const ELECTION_QUESTIONS = askedAfter(Group.ledByS1, raftWith({ hasTimers
       await stage.sleep(100);
       dropped.stop();
       await stage.sleep(HEARTBEATS_MS);
-      return (await group.view(leader)).term === term;
+      return (await group.view(leader)).term === term
+        ? 'nothing happens: the next heartbeat is in time'
+        : 'a needless election deposes the leader';
     },
     answer: 'nothing happens: the next heartbeat is in time',
     rule: 'the election timeout is at least a few heartbeat intervals (lecture 5)',
@@ -239,7 +243,9 @@ export const ELECTION_QUESTIONS = askedAfter(Group.ledByS1, raftWith({ hasTimers
       group.partition(['S1', 'S2'], ['S3', 'S4', 'S5']);
       await group.elect('S3');
       await group.submit('S1', 'S3');
-      return (await group.view('S1')).executed.length === 0;
+      return (await group.view('S1')).executed.length === 0
+        ? 'no: the command stays in its log, uncommitted'
+        : 'yes: two leaders execute different commands';
     },
     answer: 'no: the command stays in its log, uncommitted',
     rule: 'an old leader cannot get a majority of replies, so it commits nothing (lecture 5)',
@@ -259,7 +265,9 @@ export const ELECTION_QUESTIONS = askedAfter(Group.ledByS1, raftWith({ hasTimers
       stage.connectAll();
       group.partition(['S1'], ['S2']);
       await stage.sleep(HEARTBEATS_MS);
-      return !(await group.view('S1')).isLeader;
+      return (await group.view('S1')).isLeader
+        ? 'no: it still believes that it leads'
+        : 'yes: S3 refuses its heartbeat, and it steps down';
     },
     answer: 'yes: S3 refuses its heartbeat, and it steps down',
     rule: 'an old leader sees the new term in a reply to AppendEntries (lecture 5)',

@@ -13,7 +13,9 @@ export const LAB_QUESTIONS = askedAfter(Group.ledByS1, raftWith({}), oneMillisec
     async play(_stage, group) {
       group.delay('S2', 'S1', 300);
       await group.submit('S1');
-      return (await group.view('S1')).executed.length > 0;
+      return (await group.view('S1')).executed.length > 0
+        ? 'at once, with the reply of S3'
+        : 'not before the slow S2 has answered';
     },
     answer: 'at once, with the reply of S3',
     rule: 'RPCs go out in parallel, so a slow minority delays nothing (paper, section 5.1)',
@@ -105,7 +107,9 @@ export const LAB_QUESTIONS = askedAfter(Group.ledByS1, raftWith({}), oneMillisec
       stage.changeLinks({ duplicateProbability: 0 }, ...link);
       await group.submit('S1');
       await stage.sleep(20);
-      return (await group.view('S2')).log.length === 2;
+      return (await group.view('S2')).log.length === 2
+        ? 'S2 keeps both entries'
+        : 'S2 throws away entry 2, which is committed';
     },
     answer: 'S2 keeps both entries',
     rule: 'a follower deletes entries only if they conflict with new ones (paper, Figure 2, step 3)',

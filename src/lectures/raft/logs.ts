@@ -145,7 +145,7 @@ export const LOG_QUESTIONS = askedAfter(Group.on, raftWith({}), oneMillisecond, 
       await stage.sleep(1);
       stage.begin();
       await group.timeOut('a');
-      return (await group.view('a')).isLeader;
+      return (await group.view('a')).isLeader ? 'no: a wins without d' : 'yes: a gives up';
     },
     answer: 'no: a wins without d',
     rule: 'a candidate needs a majority, and no particular vote (lecture 7)',

@@ -74,7 +74,9 @@ export const PERSISTENCE_QUESTIONS = askedAfter(Group.ledByS1, raftWith({}), one
       group.partition(['S1', 'S2'], ['S3']);
       await group.restart('S2');
       await group.submit('S1');
-      return (await group.view('S1')).executed.length === 0;
+      return (await group.view('S1')).executed.length > 0
+        ? 'S2 obeys, and the deposed S1 commits an entry that S3 lacks'
+        : 'S2 refuses, and S1 commits nothing';
     },
     answer: 'S2 refuses, and S1 commits nothing',
     rule: 'a server saves currentTerm, so that it follows no superseded leader (lecture 7, why currentTerm?)',
@@ -179,7 +181,9 @@ export const PERSISTENCE_QUESTIONS = askedAfter(Group.ledByS1, raftWith({}), one
       await stage.sleep(HEARTBEATS_MS);
       await group.restart('S3');
       await stage.sleep(HEARTBEATS_MS);
-      return (await group.view('S3')).lastIncludedIndex > 0;
+      return (await group.view('S3')).lastIncludedIndex > 0
+        ? 'yes: it gets the leader’s snapshot'
+        : 'no: it stays empty';
     },
     answer: 'yes: it gets the leader’s snapshot',
     rule: 'a follower whose log ends before the leader’s begins gets InstallSnapshot (lecture 7)',

@@ -51,7 +51,9 @@ export const RAY_QUESTIONS = askedAbout(ray, rack, {
         },
       });
       await drive(stage, 'pipeline');
-      return longest < 1_000;
+      return longest < 1_000
+        ? 'no: the driver only hears where it is'
+        : 'yes: the driver gets each result, and sends it on';
     },
     answer: 'no: the driver only hears where it is',
     rule: 'large results stay in the object store, and tasks get them by reference (Wang et al., Ownership)',
@@ -87,7 +89,7 @@ export const RAY_QUESTIONS = askedAbout(ray, rack, {
         },
       });
       const length = await within(stage.world, 500, drive(stage, 'lend'));
-      return length === 1_000 && !isGone;
+      return length === 1_000 && !isGone ? 'yes: W3 reads it' : 'no: W3 has a dangling reference';
     },
     answer: 'yes: W3 reads it',
     rule: 'a task tells its caller which futures it goes on borrowing (Wang et al., Ownership)',
@@ -102,7 +104,9 @@ export const RAY_QUESTIONS = askedAbout(ray, rack, {
       'The driver has called x = load() and y = double(x), and has deleted x. W2 crashes with the only copy of y. Can the driver still use y?',
     async play(stage) {
       stage.leaveOut(/^(fetch|stores)|bytes$/);
-      return (await drive(stage, 'pipeline', [2])) === 2_000;
+      return (await drive(stage, 'pipeline', [2])) === 2_000
+        ? 'yes: it runs both tasks again'
+        : 'no: the program fails';
     },
     answer: 'yes: it runs both tasks again',
     rule: 'the owner keeps the tasks that made a value, and runs them again (Wang et al., Ownership)',
@@ -119,7 +123,9 @@ export const RAY_QUESTIONS = askedAbout(ray, rack, {
     question:
       'The driver calls a task on W1. That task owns x, and lends it to W3. W1 crashes with the only record of x. Does the driver get its result?',
     async play(stage) {
-      return (await drive(stage, 'nested', [1])) === 1_000;
+      return (await drive(stage, 'nested', [1])) === 1_000
+        ? 'yes: it runs its task again, with a new x'
+        : 'no: the program fails';
     },
     answer: 'yes: it runs its task again, with a new x',
     rule: 'tasks share the fate of their owner, and the owner’s owner runs everything again (Wang et al., Ownership)',
@@ -135,7 +141,7 @@ export const RAY_QUESTIONS = askedAbout(ray, rack, {
       stage.leaveOut(/^(fetch|where|object|lengthLater)|bytes$/);
       await drive(stage, 'nested', [1]);
       await stage.sleep(2_000);
-      return (await countStored(stage)) === 0;
+      return (await countStored(stage)) === 0 ? 'no: W2 drops it' : 'yes: the memory leaks';
     },
     answer: 'no: W2 drops it',
     rule: 'objects share the fate of their owner (Wang et al., Ownership)',

@@ -76,7 +76,7 @@ export const THREAD_QUESTIONS = askedAbout(crawler, threeRegions, {
     whatIf: true,
     async play(stage) {
       const { fetched } = await crawl(stage, 'mutex');
-      return new Set(fetched).size === fetched.length;
+      return new Set(fetched).size === fetched.length ? 'each page is fetched once' : 'a page is fetched twice';
     },
     answer: 'each page is fetched once',
     rule: 'a lock makes checking and updating shared data atomic (lecture 2, ConcurrentMutex)',
@@ -220,7 +220,10 @@ export const RPC_QUESTIONS = askedAfter(castOf, atMostOnce, rack, {
       stage.name({ C1: one, server: stage.system.servers, C2: two });
       await stage.write(one, 'x', '1');
       await stage.write(two, 'y', '2');
-      return (await stage.read(one, 'y')).y === '2';
+      const { y } = await stage.read(one, 'y');
+      return y === '2'
+        ? 'both requests are executed'
+        : 'the second put is not executed, although its client gets an answer';
     },
     answer: 'both requests are executed',
     plantedBug: 'X02',

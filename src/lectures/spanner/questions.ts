@@ -92,7 +92,7 @@ export const SPANNER_QUESTIONS = askedAbout(spanner, threeRegions, {
       if (seen[1] === 'on call') await t2.write('y', 'at home');
       await Promise.all([t1.commit(), t2.commit()]);
       const { x, y } = await stage.read(one, 'x', 'y');
-      return !(x === 'at home' && y === 'at home');
+      return x === 'at home' && y === 'at home' ? 'nobody is left' : 'at least one doctor stays';
     },
     answer: 'at least one doctor stays',
     rule: 'each shard first acquires a lock on the record, also to read it (lecture 13: two-phase locking ensures serializability)',
@@ -175,7 +175,7 @@ export const SPANNER_QUESTIONS = askedAbout(spanner, threeRegions, {
       const beganMs = stage.world.nowMs;
       await stage.read(reader, 'x');
       stage.note(`the read took ${timeText(stage.world.nowMs - beganMs)}`);
-      return stage.world.nowMs - beganMs < 2;
+      return stage.world.nowMs - beganMs < 2 ? 'less than two milliseconds' : 'some round trips over the ocean';
     },
     answer: 'less than two milliseconds',
     rule: 'read-only transactions read at the local replica, without locks and two-phase commit (lecture 13)',
@@ -225,7 +225,8 @@ export const SPANNER_QUESTIONS = askedAbout(spanner, threeRegions, {
       });
       stage.isolate(replica, stage.system.servers);
       await stage.write(writer, 'x', 'new');
-      return (await stage.read(stage.clientAt(deployment.siteOf(replica)), 'x')).x === 'new';
+      const { x } = await stage.read(stage.clientAt(deployment.siteOf(replica)), 'x');
+      return x === 'new' ? 'the reader gets the new value all the same' : 'the reader gets the old value';
     },
     answer: 'the reader gets the new value all the same',
     plantedBug: 'T03',
@@ -279,7 +280,7 @@ export const SPANNER_QUESTIONS = askedAbout(spanner, threeRegions, {
     whatIf: true,
     topology: rack,
     async play(stage) {
-      return seesConfirmedWrite(stage);
+      return (await seesConfirmedWrite(stage)) ? 'the reader sees the write' : 'the reader misses the committed write';
     },
     answer: 'the reader sees the write',
     plantedBug: 'T02',
@@ -294,7 +295,7 @@ export const SPANNER_QUESTIONS = askedAbout(spanner, threeRegions, {
     system: spannerWith({ promiseAheadMs: 0 }),
     topology: rack,
     async play(stage) {
-      return seesConfirmedWrite(stage);
+      return (await seesConfirmedWrite(stage)) ? 'yes: it reads the new value' : 'no: it reads the old value';
     },
     answer: 'yes: it reads the new value',
     plantedBug: 'T01',
@@ -313,7 +314,8 @@ export const SPANNER_QUESTIONS = askedAbout(spanner, threeRegions, {
       // The picture begins with the first read whose timestamp reaches that of the write.
       do stage.begin();
       while ((await stage.read(fast, 'x')).x !== 'new');
-      return (await stage.read(slow, 'x')).x === 'new';
+      const { x } = await stage.read(slow, 'x');
+      return x === 'new' ? 'no: the later reader sees the new value, too' : 'yes: the later reader sees the old value';
     },
     answer: 'no: the later reader sees the new value, too',
     rule: 'nobody sees a value before its timestamp has certainly passed (lecture 13, commit wait)',

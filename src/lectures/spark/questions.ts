@@ -192,7 +192,7 @@ export const SPARK_QUESTIONS = askedAbout(spark, datacenter, {
       stage.crash(stage.node('worker 0'));
       await running;
       const again = (await tasksOf(stage)) - before - 2 * undisturbed;
-      return again < undisturbed / 4;
+      return again < undisturbed / 4 ? 'no, only from the last checkpoint' : 'yes, from the start';
     },
     answer: 'no, only from the last checkpoint',
     rule: 'checkpoints in GFS: the driver only computes along the lineage from the latest one (lecture 15)',

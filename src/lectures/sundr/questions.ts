@@ -265,7 +265,9 @@ export const SUNDR_QUESTIONS = askedAfter(begin, programmers, threeRegions, {
       await takeOver(stage, 'fork');
       const first = await C.reads('time');
       await stage.sleep(20_000);
-      return Number(first) > 0 && (await C.reads('time')) === first;
+      return Number(first) > 0 && (await C.reads('time')) === first
+        ? 'it sees no more updates of the timestamp box'
+        : 'not at all';
     },
     answer: 'it sees no more updates of the timestamp box',
     rule: 'a trusted timestamp box updates a file every 5 seconds, which only one fork can show (lecture 18)',

@@ -65,7 +65,9 @@ export const VM_FT_QUESTIONS = askedAfter(machinesOf, vmFt, rack, {
       stage.name({ Alyssa: one });
       stage.crash(primary);
       await stage.sleep(MIDNIGHT_MS + LIVE_MS);
-      return (await stage.call<Submission>(one, 'HandIn', 'Alyssa'))?.isLate === true;
+      return (await stage.call<Submission>(one, 'HandIn', 'Alyssa'))?.isLate
+        ? 'yes: the homework is late'
+        : 'no: for the guest, midnight never comes';
     },
     answer: 'yes: the homework is late',
     rule: 'a backup that goes live takes over the devices, with the interrupts that the guest still waits for (lecture 4)',
@@ -84,7 +86,7 @@ export const VM_FT_QUESTIONS = askedAfter(machinesOf, vmFt, rack, {
       stage.crash(primary);
       await stage.sleep(LIVE_MS);
       const seen = await stage.call<Submission>(two, 'Show', 'Ben');
-      return told?.receipt === seen?.receipt;
+      return told?.receipt === seen?.receipt ? 'yes: it has the same number' : 'no: it has another number';
     },
     answer: 'yes: it has the same number',
     rule: 'the log has the results of instructions that are not functions of the state (lecture 4)',
@@ -139,7 +141,8 @@ export const VM_FT_QUESTIONS = askedAfter(machinesOf, vmFt, rack, {
     question: 'The primary waits for the backup before every output. What if the backup crashes?',
     async play(stage, { backup, one }) {
       stage.crash(backup);
-      return stage.endsWithin(5_000, stage.write(one, 'x', '1'));
+      const isServed = await stage.endsWithin(5_000, stage.write(one, 'x', '1'));
+      return isServed ? 'the primary goes on alone' : 'the service hangs';
     },
     answer: 'the primary goes on alone',
     rule: 'if either machine cannot talk to the other one any more, it provides the service alone (lecture 4, logging channel)',
@@ -161,7 +164,9 @@ export const VM_FT_QUESTIONS = askedAfter(machinesOf, vmFt, rack, {
       const served = await Promise.all(
         [one, two].map((client) => stage.endsWithin(3_000, stage.write(client, 'x', client.spec.name))),
       );
-      return served.filter(Boolean).length === 1;
+      return served.filter(Boolean).length === 1
+        ? 'only one of the clients is served'
+        : 'both are served, by two different servers';
     },
     answer: 'only one of the clients is served',
     plantedBug: 'E02',
@@ -205,7 +210,7 @@ export const VM_FT_QUESTIONS = askedAfter(machinesOf, vmFt, rack, {
       const writing = stage.write(one, 'x', '1');
       const isEarly = await stage.endsWithin(40, writing);
       await writing;
-      return !isEarly;
+      return isEarly ? 'no: the client is answered before the acknowledgement' : 'yes: the reply waits';
     },
     answer: 'yes: the reply waits',
     plantedBug: 'E01',
