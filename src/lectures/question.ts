@@ -33,14 +33,9 @@ interface Setting {
 }
 
 /** A question of a lecture that runs: a schedule on a system, and the answer that it must give. */
-export type Question = { id: string; play(stage: Stage): Promise<string> } & Script & Setting & DecidingRule;
+export type Question = { id: string } & Script & Setting & DecidingRule;
 
-type Entry<Cast> = Play<Cast> & Script & Partial<Setting> & DecidingRule;
-
-/** Plays the schedule, after the subject's set-up or without it, and says in a few words what was seen. */
-type Play<Cast> =
-  | { play(stage: Stage, cast: Cast): Promise<string> }
-  | { playWithOwnSetUp(stage: Stage): Promise<string> };
+type Entry = Script & Partial<Setting> & DecidingRule;
 
 /** The rule is switched off by a planted bug of the system, or by a change that only this question knows. */
 type DecidingRule = { plantedBug: string } | RuleOff;
@@ -55,6 +50,8 @@ interface Script {
    * {@link anomaly} first, and the {@link answer} is what the real system does.
    */
   whatIf?: true;
+  /** Plays the schedule and says in a few words what was seen. */
+  play(stage: Stage): Promise<string>;
   /** The outcome with the rule. */
   answer: string;
   /** The outcome without the rule. */
@@ -67,22 +64,8 @@ interface Script {
 }
 
 /** Questions about one system on one topology, unless they name others. Each key is an id, unique within the subject. */
-export function askedAbout(system: LectureSystem, topology: Topology, byId: Record<string, Entry<void>>): Question[] {
-  return askedAfter(() => {}, system, topology, byId);
-}
-
-/** The same for questions that begin with a common set-up. Each `play` gets what the set-up has returned. */
-export function askedAfter<Cast>(
-  setUp: (stage: Stage) => Cast | Promise<Cast>,
-  system: LectureSystem,
-  topology: Topology,
-  byId: Record<string, Entry<NoInfer<Cast>>>,
-): Question[] {
-  return Object.entries(byId).map(([id, entry]) => {
-    const play = async (stage: Stage) =>
-      'play' in entry ? entry.play(stage, await setUp(stage)) : entry.playWithOwnSetUp(stage);
-    return { id, system, topology, ...entry, play };
-  });
+export function askedAbout(system: LectureSystem, topology: Topology, byId: Record<string, Entry>): Question[] {
+  return Object.entries(byId).map(([id, question]) => ({ id, system, topology, ...question }));
 }
 
 /** A lecture with its questions that run, in the order in which they are asked. */

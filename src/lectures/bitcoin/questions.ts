@@ -1,6 +1,6 @@
 import { known } from '../../base/assert.ts';
 import { rack, threeRegions } from '../../compare/topology.ts';
-import { askedAfter, inFile } from '../question.ts';
+import { askedAbout, inFile } from '../question.ts';
 import type { Stage } from '../stage.ts';
 import { blocks, chainOf, nameParties, people, peopleWith, showBlock } from './people.ts';
 
@@ -28,10 +28,11 @@ async function paceOf(stage: Stage, found: number): Promise<string> {
   return `${found} blocks; the difficulty is now ${difficulty.toFixed(2)}`;
 }
 
-export const BITCOIN_QUESTIONS = askedAfter(nameParties, people, threeRegions, {
+export const BITCOIN_QUESTIONS = askedAbout(people, threeRegions, {
   theft: {
     question: 'Q knows Y’s public key, and signs a payment of Y’s coin to Q. Does Q get the coin?',
-    async play(_stage, { q: thief }) {
+    async play(stage) {
+      const { q: thief } = nameParties(stage);
       const payment = await thief.signs('Q', 'Y');
       const refusal = await thief.sends(payment);
       if (refusal !== null) return `no: ${refusal}`;
@@ -51,7 +52,7 @@ export const BITCOIN_QUESTIONS = askedAfter(nameParties, people, threeRegions, {
   'double-spend': {
     question:
       'Y pays the same bitcoin to Z and to Q, and sends one payment to some peers and the other to the rest. Z and Q wait for six confirmations. Who accepts the payment?',
-    async playWithOwnSetUp(stage) {
+    async play(stage) {
       const { y, z, q } = nameParties(stage, { 'some peers': [0, 1], others: [2, 3, 4] });
       const [toZ, toQ] = [await y.signs('Z'), await y.signs('Q')];
       await Promise.all([y.sends(toZ, 0), y.sends(toQ, 2)]);
@@ -68,7 +69,7 @@ export const BITCOIN_QUESTIONS = askedAfter(nameParties, people, threeRegions, {
   fork: {
     question:
       'Two groups of Bitcoin peers cannot reach each other for some hours, and each mines its own chain. Which chain counts afterwards?',
-    async playWithOwnSetUp(stage) {
+    async play(stage) {
       nameParties(stage, { majority: [0, 1, 2], minority: [3, 4] });
       stage.partition([stage.node('peer 3'), stage.node('peer 4')]);
       await blocks(stage, 30);
@@ -95,7 +96,7 @@ export const BITCOIN_QUESTIONS = askedAfter(nameParties, people, threeRegions, {
   abandoned: {
     question:
       'Y pays Z, but the payment is only in a fork that loses: it appears, and disappears. Y does not spend the coin again. Is Z ever paid?',
-    async playWithOwnSetUp(stage) {
+    async play(stage) {
       const { y, z } = nameParties(stage, { majority: [0, 1, 2], minority: [3, 4] });
       const payment = await y.signs('Z');
       stage.partition([stage.node('peer 3'), stage.node('peer 4'), stage.node('Y')]);
@@ -120,7 +121,7 @@ export const BITCOIN_QUESTIONS = askedAfter(nameParties, people, threeRegions, {
   'how-long-to-wait': {
     question:
       'Z’s Bitcoin peer has a fifth of the CPU power, and is cut off for three hours. Y pays Z there, and pays Q the same coin at the other peers. Z ships after six confirmations. Is Z cheated?',
-    async playWithOwnSetUp(stage) {
+    async play(stage) {
       const { y, z } = nameParties(stage, { others: [0, 1, 2, 3], 'Z’s peer': [4] });
       const [toZ, toQ] = [await y.signs('Z'), await y.signs('Q')];
       // Z's client reaches only the lonely peer.
@@ -151,6 +152,7 @@ export const BITCOIN_QUESTIONS = askedAfter(nameParties, people, threeRegions, {
       'Z accepts bitcoins, and wants to lose at most one payment in a thousand to double spending. For how many blocks must Z wait, if an attacker has 10, 20, 30 or 40 % of the CPU power?',
     topology: rack,
     async play(stage) {
+      nameParties(stage);
       const shown = ATTACKER_SHARES.map(async (share) => {
         const blocks = await stage.call<number>(stage.node('Z'), 'confirmationsFor', share, ACCEPTED_RISK);
         return `${blocks} at ${share * 100} %`;
@@ -167,7 +169,7 @@ export const BITCOIN_QUESTIONS = askedAfter(nameParties, people, threeRegions, {
   'old-block': {
     question:
       'Y removes the payment Y→Z from an old block, and shows the block to a new Bitcoin peer. Does the newcomer notice?',
-    async playWithOwnSetUp(stage) {
+    async play(stage) {
       const { y } = nameParties(stage, { peers: [0, 1, 2, 3], newcomer: [4] });
       const newcomer = stage.node('peer 4');
       stage.crash(newcomer);
@@ -199,6 +201,7 @@ export const BITCOIN_QUESTIONS = askedAfter(nameParties, people, threeRegions, {
     question:
       'Finding a nonce takes ten minutes of everybody’s work. Somebody just makes one up. Do peers accept the block?',
     async play(stage) {
+      nameParties(stage);
       await blocks(stage, 10);
       const last = (await chainOf(stage, 0)).blocks.at(-1);
       const refusal = await showBlock(
@@ -223,7 +226,8 @@ export const BITCOIN_QUESTIONS = askedAfter(nameParties, people, threeRegions, {
     question:
       'Y pays Z, who ships after six confirmations. Meanwhile an accomplice of Y, with a tenth of all CPU power, mines a secret fork without that payment. Does the fork win?',
     system: peopleWith({ attackerShare: 0.1 }),
-    async play(stage, { y, z }) {
+    async play(stage) {
+      const { y, z } = nameParties(stage);
       const payment = await y.signs('Z');
       void stage.call(stage.node('attacker'), 'attack', { seeds: ['Y'], confirmations: 7 });
       await y.sends(payment);
@@ -244,6 +248,7 @@ export const BITCOIN_QUESTIONS = askedAfter(nameParties, people, threeRegions, {
   'greedy-miner': {
     question: 'A miner has found a nonce, and gives itself twice the reward. Does it get the money?',
     async play(stage) {
+      nameParties(stage);
       const block = await stage.call(stage.node('attacker'), 'mineGreedily');
       return (await showBlock(stage, 0, block, 'a block with twice the reward')) === null
         ? 'yes, out of nothing'
@@ -264,6 +269,7 @@ export const BITCOIN_QUESTIONS = askedAfter(nameParties, people, threeRegions, {
     question: 'Waiting ten minutes for a Bitcoin block is annoying. What if a block were found every second?',
     whatIf: true,
     async play(stage) {
+      nameParties(stage);
       let chain = await chainOf(stage, 0);
       for (let pauseMs = 10_000; chain.blocks.length <= BLOCKS_TO_MINE; pauseMs *= 2) {
         await stage.sleep(pauseMs);
@@ -287,6 +293,7 @@ export const BITCOIN_QUESTIONS = askedAfter(nameParties, people, threeRegions, {
     question: 'Four times as many miners join. Will blocks be created at a permanently higher rate?',
     system: peopleWith({ retargetBlocks: 10 }),
     async play(stage) {
+      nameParties(stage);
       const others = [1, 2, 3, 4].map((peer) => stage.node(`peer ${peer}`));
       stage.crash(...others);
       stage.leaveOut(/crashes$|restarts$/);
@@ -316,7 +323,8 @@ export const BITCOIN_QUESTIONS = askedAfter(nameParties, people, threeRegions, {
   'light-client': {
     question:
       'Z’s phone has only the headers of Bitcoin’s blocks. A corrupt peer claims that Y’s payment to Z is in the last block. Does Z believe it?',
-    async play(stage, { y, z }) {
+    async play(stage) {
+      const { y, z } = nameParties(stage);
       const neverSent = await y.signs('Z');
       await blocks(stage, 10);
       const isBelieved = (await z.confirmations(neverSent)) > 0;
@@ -340,7 +348,7 @@ export const BITCOIN_QUESTIONS = askedAfter(nameParties, people, threeRegions, {
   'corrupt-peers': {
     question:
       'Z’s phone asks one honest Bitcoin peer and two that collude: Y’s payment to Z is confirmed only in their own short fork. Does Z believe that it is paid?',
-    async playWithOwnSetUp(stage) {
+    async play(stage) {
       const { y, z } = nameParties(stage, { 'good peers': [0, 1, 2], colluders: [3, 4] });
       const [toZ, toQ] = [await y.signs('Z'), await y.signs('Q')];
       const nodes = (...names: string[]) => names.map((name) => stage.node(name));

@@ -2,7 +2,7 @@ import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Stage } from '../stage.ts';
 
 /** The servers in the order of the first configuration, with primary/backup the primary first; and two clients. */
-export type Cast = Record<'head' | 'middle' | 'tail' | 'one' | 'two', SimNode> & { managers: readonly SimNode[] };
+type Cast = Record<'head' | 'middle' | 'tail' | 'one' | 'two', SimNode> & { managers: readonly SimNode[] };
 
 export function castOf(stage: Stage): Cast {
   const { system } = stage;

@@ -149,14 +149,11 @@ export class Person {
 }
 
 /** Y's company: a contract that pays dividends, and three contracts that hold its shares. */
-export async function company(y: Person, shareholders: readonly string[]) {
+export async function company(stage: Stage, shareholders: readonly string[]) {
+  const y = new Person(stage, 'Y');
   const holders = await Promise.all(shareholders.map((name) => y.deploys(name)));
   const addresses = holders.map(({ address }) => address);
-  return { holders, dividends: await y.deploys('Dividends', addresses, { value: 1_000 }) };
-}
-
-export function castOf(stage: Stage): Record<'y' | 'z' | 'q', Person> {
-  return { y: new Person(stage, 'Y'), z: new Person(stage, 'Z'), q: new Person(stage, 'Q') };
+  return { y, holders, dividends: await y.deploys('Dividends', addresses, { value: 1_000 }) };
 }
 
 /** Number of shareholders that have got something. */

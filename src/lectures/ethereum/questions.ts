@@ -1,7 +1,7 @@
 import { known } from '../../base/assert.ts';
 import { threeRegions } from '../../compare/topology.ts';
-import { askedAfter, inFile } from '../question.ts';
-import { blocks, castOf, company, type Person, paidOf, people, peopleWith, viewOf } from './people.ts';
+import { askedAbout, inFile } from '../question.ts';
+import { blocks, company, Person, paidOf, people, peopleWith, viewOf } from './people.ts';
 
 /** Place of the variable in the contract’s storage. */
 const ENVELOPE_SLOT = 1;
@@ -13,11 +13,12 @@ const HOUSE_NUMBERS = [31, 592, 65, 358];
 /** Wei of a bet: much more than its gas. */
 const STAKE = 1_000_000;
 
-export const ETHEREUM_QUESTIONS = askedAfter(castOf, people, threeRegions, {
+export const ETHEREUM_QUESTIONS = askedAbout(people, threeRegions, {
   'price-promise': {
     question:
       'A shop’s contract promises that its price of 100 only falls, and calls no other contract. Its owner wants 500 from now on. Can the promise be broken?',
-    async play(_stage, { y: owner }) {
+    async play(stage) {
+      const owner = new Person(stage, 'Y');
       const shop = await owner.deploys('PriceList');
       const next = await owner.deploys('PriceListWithoutPromise');
       await owner.calls({ ...shop, name: 'UpgradeablePriceList' }, 'upgrade', [next.address]);
@@ -37,7 +38,8 @@ export const ETHEREUM_QUESTIONS = askedAfter(castOf, people, threeRegions, {
     question:
       'Y writes on a billboard. Each of three nodes runs the contract by itself. Do all of them come to the same state?',
     system: peopleWith({ peers: 3 }),
-    async play(stage, { y }) {
+    async play(stage) {
+      const y = new Person(stage, 'Y');
       const board = await y.deploys('Billboard');
       await y.calls(board, 'write', ['Hello'], { value: 1 });
       await blocks(stage, 3);
@@ -63,7 +65,8 @@ export const ETHEREUM_QUESTIONS = askedAfter(castOf, people, threeRegions, {
   'gas-left-over': {
     question:
       'Y pays Z, and allows 1,000,000 gas at 1 wei each for it. The payment takes 21,000. What does Y pay for gas?',
-    async play(_stage, { y, z }) {
+    async play(stage) {
+      const [y, z] = [new Person(stage, 'Y'), new Person(stage, 'Z')];
       const before = await y.balance();
       await y.pays(z, 500, { gasLimit: 1_000_000 });
       return `${before - 500 - (await y.balance())} wei`;
@@ -79,7 +82,8 @@ export const ETHEREUM_QUESTIONS = askedAfter(castOf, people, threeRegions, {
 
   'endless-loop': {
     question: 'Q calls a contract that loops forever, with 100,000 gas at 1 wei each. What does Q pay?',
-    async play(_stage, { q }) {
+    async play(stage) {
+      const q = new Person(stage, 'Q');
       const loop = await q.deploys('ShareholderThatLoops');
       const before = await q.balance();
       const { error } = await q.calls(loop, 'take', [], { gasLimit: 100_000 });
@@ -99,8 +103,8 @@ export const ETHEREUM_QUESTIONS = askedAfter(castOf, people, threeRegions, {
   'out-of-gas': {
     question:
       'A contract pays dividends to three shareholders, one after the other. The gas runs out at the third. Who has been paid?',
-    async play(_stage, { y }) {
-      const { dividends, holders } = await company(y, ['Shareholder', 'Shareholder', 'Shareholder']);
+    async play(stage) {
+      const { y, dividends, holders } = await company(stage, ['Shareholder', 'Shareholder', 'Shareholder']);
       const { error } = await y.calls(dividends, 'pay', [10], { gasLimit: 120_000 });
       return `${await paidOf(y, holders)} of three (${error})`;
     },
@@ -118,8 +122,8 @@ export const ETHEREUM_QUESTIONS = askedAfter(castOf, people, threeRegions, {
   'callee-fails': {
     question:
       'A contract pays dividends to three shareholders, without try/catch. The second one is a contract that divides by zero when it is paid. How many get their dividends?',
-    async play(_stage, { y }) {
-      const { dividends, holders } = await company(y, ['Shareholder', 'ShareholderThatDivides', 'Shareholder']);
+    async play(stage) {
+      const { y, dividends, holders } = await company(stage, ['Shareholder', 'ShareholderThatDivides', 'Shareholder']);
       const { error } = await y.calls(dividends, 'pay', [10], { gasLimit: 300_000 });
       return `${await paidOf(y, holders)} of three (${error ?? 'all went well'})`;
     },
@@ -134,8 +138,8 @@ export const ETHEREUM_QUESTIONS = askedAfter(castOf, people, threeRegions, {
     question:
       'One of three shareholders is a contract that divides by zero when it is paid. Can the others still get their dividends?',
     system: peopleWith({ instead: { Dividends: 'PatientDividends' } }),
-    async play(_stage, { y }) {
-      const { dividends, holders } = await company(y, ['Shareholder', 'ShareholderThatDivides', 'Shareholder']);
+    async play(stage) {
+      const { y, dividends, holders } = await company(stage, ['Shareholder', 'ShareholderThatDivides', 'Shareholder']);
       await y.calls(dividends, 'pay', [10], { gasLimit: 300_000 });
       const paid = await paidOf(y, holders);
       return paid === 2 ? 'yes: the other two are paid' : `no: ${paid} are paid`;
@@ -151,8 +155,8 @@ export const ETHEREUM_QUESTIONS = askedAfter(castOf, people, threeRegions, {
     question:
       'A contract pays dividends to three shareholders, gives each call a gas limit, and catches errors. The second one loops until its gas is used up. Do the others get their dividends?',
     system: peopleWith({ instead: { Dividends: 'ThriftyDividends' } }),
-    async play(_stage, { y }) {
-      const { dividends, holders } = await company(y, ['Shareholder', 'ShareholderThatLoops', 'Shareholder']);
+    async play(stage) {
+      const { y, dividends, holders } = await company(stage, ['Shareholder', 'ShareholderThatLoops', 'Shareholder']);
       const { error } = await y.calls(dividends, 'pay', [10], { gasLimit: 300_000 });
       return error === null ? `yes, ${await paidOf(y, holders)} of three` : `no: ${error}`;
     },
@@ -165,7 +169,8 @@ export const ETHEREUM_QUESTIONS = askedAfter(castOf, people, threeRegions, {
 
   'token-from-nothing': {
     question: 'Q has no tokens, and sends one to Z. How many tokens does Q have then?',
-    async play(_stage, { y, z, q }) {
+    async play(stage) {
+      const [y, z, q] = [new Person(stage, 'Y'), new Person(stage, 'Z'), new Person(stage, 'Q')];
       const token = await y.deploys('Token', [1_000]);
       await q.calls(token, 'transfer', [await z.address(), 1], { gasLimit: 100_000 });
       const tokens = String(await q.reads(token, 'balanceOf', await q.address()));
@@ -183,7 +188,8 @@ export const ETHEREUM_QUESTIONS = askedAfter(castOf, people, threeRegions, {
     question:
       'Y has allowed Q to take 100 tokens, and replaces that allowance by one of 50. Q sees the transaction coming, and is quick. How many tokens can Q take?',
     whatIf: true,
-    async play(_stage, { y, q }) {
+    async play(stage) {
+      const [y, q] = [new Person(stage, 'Y'), new Person(stage, 'Q')];
       const token = await y.deploys('Token', [1_000]);
       const [from, to] = [await y.address(), await q.address()];
       await y.calls(token, 'approve', [to, 100]);
@@ -206,7 +212,8 @@ export const ETHEREUM_QUESTIONS = askedAfter(castOf, people, threeRegions, {
     question:
       'A casino keeps the number on which the next bet is won in a variable that is not public. Can Q know the number before the bet?',
     whatIf: true,
-    async play(_stage, { y: house, q }) {
+    async play(stage) {
+      const [house, q] = [new Person(stage, 'Y'), new Person(stage, 'Q')];
       const casino = await house.deploys('Casino', [], { value: 1_000 });
       await house.calls(casino, 'offer', [await house.reads(casino, 'seal', SECRET)]);
       const word = await q.looksInto(casino, ENVELOPE_SLOT);
@@ -227,7 +234,8 @@ export const ETHEREUM_QUESTIONS = askedAfter(castOf, people, threeRegions, {
       'What if a casino flipped its coin by the time of the block? Q’s friend is a miner, and puts Q’s bets into its own blocks. How many of four bets does Q win?',
     whatIf: true,
     system: peopleWith({ insiderShare: 0.5 }),
-    async play(stage, { y: house, q }) {
+    async play(stage) {
+      const [house, q] = [new Person(stage, 'Y'), new Person(stage, 'Q')];
       const casino = await house.deploys('Casino', [], { value: 100 * STAKE });
       const before = await q.balance(casino.address);
       for (const number of HOUSE_NUMBERS) {
@@ -252,7 +260,8 @@ export const ETHEREUM_QUESTIONS = askedAfter(castOf, people, threeRegions, {
       'A contract gives a name to the first who registers it. Y sends a registration of “hamburger”. The miner of the next block sees the transaction, and wants the name, too. Who gets it?',
     whatIf: true,
     system: peopleWith({ peers: 2, insiderShare: 0.9 }),
-    async play(stage, { y }) {
+    async play(stage) {
+      const y = new Person(stage, 'Y');
       const names = await y.deploys('NameService');
       await stage.call(stage.node('insider'), 'overtake', names.address);
       const salt = `0x${'5a'.repeat(32)}`;
@@ -272,7 +281,8 @@ export const ETHEREUM_QUESTIONS = askedAfter(castOf, people, threeRegions, {
     question:
       'A bank’s Withdraw() pays first, and then sets the balance to 0. Y and Z have 300 wei each in it. Q’s contract puts in 100 and withdraws; whenever it is paid, it withdraws again. How much does it get?',
     whatIf: true,
-    async play(_stage, { y, z, q }) {
+    async play(stage) {
+      const [y, z, q] = [new Person(stage, 'Y'), new Person(stage, 'Z'), new Person(stage, 'Q')];
       const bank = await y.deploys('Bank');
       await Promise.all([y, z].map((person) => person.calls(bank, 'deposit', [], { value: 300 })));
       const thief = await q.deploys('Thief', [bank.address]);
@@ -289,7 +299,8 @@ export const ETHEREUM_QUESTIONS = askedAfter(castOf, people, threeRegions, {
   'flash-loan': {
     question:
       'Q’s contract takes a flash loan of 1000 wei, without any security, and does not pay it back. What has the lender lost?',
-    async play(_stage, { y, q }) {
+    async play(stage) {
+      const [y, q] = [new Person(stage, 'Y'), new Person(stage, 'Q')];
       const lender = await y.deploys('FlashLender', [], { value: 1_000 });
       const borrower = await q.deploys('Defaulter');
       await q.calls(lender, 'lend', [borrower.address]);
@@ -305,7 +316,8 @@ export const ETHEREUM_QUESTIONS = askedAfter(castOf, people, threeRegions, {
 
   'signed-once': {
     question: 'Y signs a payment of 100 wei to Z. Z sends it again when it is in the chain. What does Z get?',
-    async play(stage, { y, z }) {
+    async play(stage) {
+      const [y, z] = [new Person(stage, 'Y'), new Person(stage, 'Z')];
       const before = await z.balance();
       const payment = await y.signsPayment(z, 100);
       await z.sends(payment);
@@ -329,7 +341,8 @@ export const ETHEREUM_QUESTIONS = askedAfter(castOf, people, threeRegions, {
     question:
       'Y calls an Ethereum contract, but the block with that call is in a fork that loses. Y’s wallet wants six confirmations. Does it report a success that does not last?',
     system: peopleWith({ peers: 3, confirmations: 6 }),
-    async play(stage, { y, z }) {
+    async play(stage) {
+      const [y, z] = [new Person(stage, 'Y'), new Person(stage, 'Z')];
       const board = await z.deploys('Billboard');
       stage.partition([stage.node('peer 0'), stage.node('Y')]);
       let told = 'no: the wallet never reports a success';
@@ -355,14 +368,17 @@ export const ETHEREUM_QUESTIONS = askedAfter(castOf, people, threeRegions, {
     question:
       'Blocks are full. Y asks first and offers 1 wei for a unit of gas, Z asks later and offers 2. Whose transaction comes first?',
     system: peopleWith({ maxBlockGas: 30_000 }),
-    async play(stage, { y, z }) {
+    async play(stage) {
       const order: string[] = [];
       const asks = async (person: Person, who: string, i: number) => {
         await stage.sleep(1_000 * i);
         await person.pays(person, 1, { gasLimit: 21_000, gasPrice: i + 1 });
         order.push(who);
       };
-      await Promise.all([asks(y, 'Y, who asked first', 0), asks(z, 'Z, who pays more', 1)]);
+      await Promise.all([
+        asks(new Person(stage, 'Y'), 'Y, who asked first', 0),
+        asks(new Person(stage, 'Z'), 'Z, who pays more', 1),
+      ]);
       return known(order[0], 'payment in a block');
     },
     answer: 'Z, who pays more',
@@ -376,7 +392,8 @@ export const ETHEREUM_QUESTIONS = askedAfter(castOf, people, threeRegions, {
     question:
       'A wallet has to name a gas limit before a call runs. What if it always named 60,000, about three plain payments? Y writes a text on a billboard. Does the gas suffice?',
     whatIf: true,
-    async play(_stage, { y }) {
+    async play(stage) {
+      const y = new Person(stage, 'Y');
       const board = await y.deploys('Billboard');
       const { error } = await y.calls(board, 'write', ['Eat at Y’s'], { value: 5 });
       return error === null ? 'yes: the wallet has tried the call out before' : `no: ${error}`;

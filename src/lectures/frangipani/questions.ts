@@ -1,7 +1,7 @@
 import { frangipani } from '../../compare/systems/frangipani.ts';
 import { datacenter, rack } from '../../compare/topology.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import { askedAfter, inFile, type RuleOff } from '../question.ts';
+import { askedAbout, inFile, type RuleOff } from '../question.ts';
 import type { Stage } from '../stage.ts';
 
 const LOG_WRITTEN_AT_ONCE: RuleOff = {
@@ -64,10 +64,11 @@ async function timeToEditFiles(stage: Stage, count: number): Promise<number> {
   return stage.world.nowMs - startMs;
 }
 
-export const FRANGIPANI_QUESTIONS = askedAfter(workstationsOf, frangipani, datacenter, {
+export const FRANGIPANI_QUESTIONS = askedAbout(frangipani, datacenter, {
   'cat-grades': {
     question: 'WS1 creates and writes /grades, in its cache. WS2 runs “cat /grades”. Does it see what WS1 has written?',
-    async play(stage, [ws1, ws2]) {
+    async play(stage) {
+      const [ws1, ws2] = workstationsOf(stage);
       await stage.call(ws1, 'create', '/grades');
       stage.begin();
       await stage.call(ws1, 'write', '/grades', 'A');
@@ -83,7 +84,8 @@ export const FRANGIPANI_QUESTIONS = askedAfter(workstationsOf, frangipani, datac
   'two-readers': {
     question:
       'Workstations WS1 and WS2 read the same file again and again. Does each read take the file’s lock away from the other?',
-    async play(stage, [ws1, ws2]) {
+    async play(stage) {
+      const [ws1, ws2] = workstationsOf(stage);
       await stage.call(ws1, 'create', '/f');
       for (const each of [ws1, ws2, ws1, ws2]) await stage.call(each, 'read', '/f');
       const startMs = stage.world.nowMs;
@@ -105,7 +107,8 @@ export const FRANGIPANI_QUESTIONS = askedAfter(workstationsOf, frangipani, datac
   'two-creates': {
     question:
       'WS1 creates /a and WS2 creates /b, at the same time in the same directory. Does one overwrite the other’s change?',
-    async play(stage, [ws1, ws2, ws3]) {
+    async play(stage) {
+      const [ws1, ws2, ws3] = workstationsOf(stage);
       await Promise.all([stage.call(ws1, 'create', '/a'), stage.call(ws2, 'create', '/b')]);
       for (const workstation of [ws2, ws1]) await stage.call(workstation, 'sync');
       const found = await ls(stage, ws3, '/');
@@ -125,7 +128,8 @@ export const FRANGIPANI_QUESTIONS = askedAfter(workstationsOf, frangipani, datac
   'half-a-create': {
     question:
       'WS1 crashes while it writes a new file to Petal: the directory has the name, but there is no i-node yet. Does WS2 see the mess?',
-    async play(stage, [ws1, ws2]) {
+    async play(stage) {
+      const [ws1, ws2] = workstationsOf(stage);
       await remount(stage, ws1);
       for (const name of ['/a', '/b', '/c']) await stage.call(ws1, 'create', name);
       stage.begin();
@@ -150,7 +154,8 @@ export const FRANGIPANI_QUESTIONS = askedAfter(workstationsOf, frangipani, datac
   'half-a-rename': {
     question:
       'WS1 moves a file from /old to /new, and crashes when one of the two directories is in Petal. Where is the file: in both, in one, in neither?',
-    async play(stage, [ws1, ws2]) {
+    async play(stage) {
+      const [ws1, ws2] = workstationsOf(stage);
       await remount(stage, ws1);
       for (const directory of ['/old', '/new']) await stage.call(ws1, 'mkdir', directory);
       await stage.call(ws1, 'create', '/old/f');
@@ -180,7 +185,8 @@ export const FRANGIPANI_QUESTIONS = askedAfter(workstationsOf, frangipani, datac
     question:
       'WS1 has crashed with a lock, and its user has gone home. What if the lock server waited for WS1 to come back? WS2 needs the lock.',
     whatIf: true,
-    async play(stage, [ws1, ws2]) {
+    async play(stage) {
+      const [ws1, ws2] = workstationsOf(stage);
       await stage.call(ws1, 'create', '/f');
       await stage.call(ws1, 'fsync', '/f');
       stage.begin();
@@ -205,7 +211,8 @@ export const FRANGIPANI_QUESTIONS = askedAfter(workstationsOf, frangipani, datac
     question:
       'WS1 has created the file f and called fsync. It crashes while it holds the lock of the directory. What if the lock server just gave the lock to WS2, which lists the directory?',
     whatIf: true,
-    async play(stage, [ws1, ws2]) {
+    async play(stage) {
+      const [ws1, ws2] = workstationsOf(stage);
       await stage.call(ws1, 'create', '/f');
       stage.begin();
       await stage.call(ws1, 'fsync', '/f');
@@ -222,7 +229,8 @@ export const FRANGIPANI_QUESTIONS = askedAfter(workstationsOf, frangipani, datac
     question:
       'WS1 creates and removes temporary files, in a directory of its own. What if it wrote its log to Petal after each operation?',
     whatIf: true,
-    async play(stage, [ws1]) {
+    async play(stage) {
+      const [ws1] = workstationsOf(stage);
       await stage.call(ws1, 'mkdir', '/mine');
       await stage.call(ws1, 'create', '/mine/temporary');
       await stage.call(ws1, 'remove', '/mine/temporary');
@@ -244,7 +252,8 @@ export const FRANGIPANI_QUESTIONS = askedAfter(workstationsOf, frangipani, datac
 
   'unwritten-log': {
     question: 'WS1 creates the file f, and crashes before it has written its log to Petal. Does WS2 find the file?',
-    async play(stage, [ws1, ws2]) {
+    async play(stage) {
+      const [ws1, ws2] = workstationsOf(stage);
       await stage.call(ws1, 'create', '/f');
       stage.crash(ws1);
       const names = await ls(stage, ws2, '/');
@@ -259,7 +268,8 @@ export const FRANGIPANI_QUESTIONS = askedAfter(workstationsOf, frangipani, datac
   'delete-create-recover': {
     question:
       'WS1 deletes d/f. WS2 creates d/f. WS1 crashes, and WS3 recovers it from its log. Does recovery delete the new file?',
-    async play(stage, [ws1, ws2, ws3, ws4]) {
+    async play(stage) {
+      const [ws1, ws2, ws3, ws4] = workstationsOf(stage);
       await stage.call(ws1, 'mkdir', '/d');
       await stage.call(ws1, 'create', '/d/f');
       await stage.call(ws1, 'remove', '/d/f');
@@ -283,7 +293,8 @@ export const FRANGIPANI_QUESTIONS = askedAfter(workstationsOf, frangipani, datac
     question:
       'Workstation WS1 has died holding a directory’s lock, and WS2 replays WS1’s log. What if WS2 acquired that lock first, as for any other write?',
     whatIf: true,
-    async play(stage, [ws1, ws2]) {
+    async play(stage) {
+      const [ws1, ws2] = workstationsOf(stage);
       await stage.call(ws1, 'create', '/f');
       await stage.call(ws1, 'fsync', '/f');
       stage.begin();
@@ -305,7 +316,8 @@ export const FRANGIPANI_QUESTIONS = askedAfter(workstationsOf, frangipani, datac
   'careful-program': {
     question:
       'A program writes a new version of /data, calls fsync, and then creates /ready. Its workstation crashes after WS2 has seen /ready. Is the data there?',
-    async play(stage, [ws1, ws2]) {
+    async play(stage) {
+      const [ws1, ws2] = workstationsOf(stage);
       await stage.call(ws1, 'create', '/data');
       await stage.call(ws1, 'write', '/data', 'the data');
       stage.begin();
@@ -325,7 +337,8 @@ export const FRANGIPANI_QUESTIONS = askedAfter(workstationsOf, frangipani, datac
   'cut-off': {
     question:
       'WS1 has a copy of /x, and is cut off for longer than its lease. WS2 changes /x. The network is back, and WS1 reads /x at once. What does it read?',
-    async play(stage, [ws1, ws2]) {
+    async play(stage) {
+      const [ws1, ws2] = workstationsOf(stage);
       await stage.call(ws1, 'create', '/x');
       await stage.call(ws1, 'write', '/x', 'old');
       await stage.call(ws2, 'read', '/x');
@@ -348,7 +361,8 @@ export const FRANGIPANI_QUESTIONS = askedAfter(workstationsOf, frangipani, datac
     question:
       'Petal may accept writes of a workstation that has been declared dead. WS1’s write is delayed in the network until its lease has expired and WS2 has written the same file. Which content stays?',
     whatIf: true,
-    async play(stage, [ws1, ws2, ws3]) {
+    async play(stage) {
+      const [ws1, ws2, ws3] = workstationsOf(stage);
       await stage.call(ws1, 'create', '/x');
       await stage.call(ws1, 'write', '/x', 'empty');
       await stage.call(ws1, 'fsync', '/x');
@@ -386,6 +400,7 @@ export const FRANGIPANI_QUESTIONS = askedAfter(workstationsOf, frangipani, datac
       // The first edits fill the caches.
       await timeToEditFiles(stage, workstations.length);
       const aloneMs = await timeToEditFiles(stage, 1);
+      workstationsOf(stage);
       stage.begin();
       const togetherMs = await timeToEditFiles(stage, workstations.length);
       return togetherMs < 1.2 * aloneMs
@@ -406,7 +421,8 @@ export const FRANGIPANI_QUESTIONS = askedAfter(workstationsOf, frangipani, datac
   'petal-crashes': {
     question:
       'WS1 writes a file and calls fsync. Then it crashes for good, and so does S1, the primary of the Petal pair. Is the file’s content gone?',
-    async play(stage, [ws1, ws2]) {
+    async play(stage) {
+      const [ws1, ws2] = workstationsOf(stage);
       namePetalServers(stage);
       await stage.call(ws1, 'create', '/f');
       await stage.call(ws1, 'write', '/f', 'text');
@@ -425,7 +441,8 @@ export const FRANGIPANI_QUESTIONS = askedAfter(workstationsOf, frangipani, datac
   'petal-returns': {
     question:
       'S1 of a Petal pair fails, and S2 goes on alone. S1 restarts, and has missed many writes. Then S2 fails. Is everything there?',
-    async play(stage, [ws1, ws2]) {
+    async play(stage) {
+      const [ws1, ws2] = workstationsOf(stage);
       namePetalServers(stage);
       const [s1, s2] = ['a', 'b'].map((side) => [stage.node(`petal 0${side}`), stage.node(`petal 1${side}`)]);
       await stage.call(ws1, 'create', '/f');
@@ -450,7 +467,8 @@ export const FRANGIPANI_QUESTIONS = askedAfter(workstationsOf, frangipani, datac
   'two-petal-primaries': {
     question:
       'The two servers of a Petal pair cannot reach each other. WS1 reaches only the first, WS2 only the second. WS1 writes /f. Does WS2 read its old content?',
-    async play(stage, [ws1, ws2]) {
+    async play(stage) {
+      const [ws1, ws2] = workstationsOf(stage);
       namePetalServers(stage);
       await stage.call(ws1, 'create', '/f');
       await stage.call(ws1, 'write', '/f', 'old');

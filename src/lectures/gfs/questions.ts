@@ -3,7 +3,7 @@ import { gfs } from '../../compare/systems/gfs.ts';
 import { datacenter, rack } from '../../compare/topology.ts';
 import { clock } from '../../harness/faults/node-faults.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import { askedAfter, inFile } from '../question.ts';
+import { askedAbout, inFile } from '../question.ts';
 import type { Stage } from '../stage.ts';
 
 const FILE = 'log';
@@ -37,8 +37,6 @@ async function fileWith(stage: Stage, record: string, rackOfC2?: string): Promis
   return cast;
 }
 
-const fileWithA = (stage: Stage) => fileWith(stage, 'a');
-
 const twoReplicas: LectureSystem = {
   id: 'two-replicas',
   title: 'a storage service with two replicas',
@@ -63,14 +61,14 @@ const withFastCoordinator: LectureSystem = {
   },
 };
 
-export const GFS_QUESTIONS = askedAfter(fileWithA, gfs, datacenter, {
+export const GFS_QUESTIONS = askedAbout(gfs, datacenter, {
   'two-writers': {
     question:
       'What if clients sent every write to both replicas, and read at either? C1 writes x = 1 while C2 writes x = 2. Afterwards C3 reads at S1, and C4 at S2.',
     whatIf: true,
     system: twoReplicas,
     topology: rack,
-    async playWithOwnSetUp(stage) {
+    async play(stage) {
       const [c1, c2, c3, c4] = stage.system.clients as [SimNode, SimNode, SimNode, SimNode];
       const [s1, s2] = stage.system.servers as [SimNode, SimNode];
       stage.name({ C3: c3, C1: c1, S1: s1, S2: s2, C2: c2, C4: c4 });
@@ -92,7 +90,8 @@ export const GFS_QUESTIONS = askedAfter(fileWithA, gfs, datacenter, {
 
   'same-time': {
     question: 'Two clients append a record at exactly the same time. Do they overwrite each other’s records?',
-    async play(stage, { c1, c2 }) {
+    async play(stage) {
+      const { c1, c2 } = await fileWith(stage, 'a');
       await stage.call(c2, 'append', FILE, 'b');
       stage.begin();
       await Promise.all([stage.call(c1, 'append', FILE, 'c'), stage.call(c2, 'append', FILE, 'd')]);
@@ -116,7 +115,7 @@ export const GFS_QUESTIONS = askedAfter(fileWithA, gfs, datacenter, {
   'deaf-secondary': {
     question:
       'The secondary S3 does not hear the primary S1 any more. C1 appends b, and is told that this has succeeded. Then C2, whose nearest replica is S3, opens the file. Does C2 see b?',
-    async playWithOwnSetUp(stage) {
+    async play(stage) {
       const { c1, c2, s1: primary, s3: secondary } = await fileWith(stage, 'a', 'rack-3');
       stage.cut({ from: primary, to: secondary });
       await stage.call(c1, 'append', FILE, 'b');
@@ -131,7 +130,8 @@ export const GFS_QUESTIONS = askedAfter(fileWithA, gfs, datacenter, {
   'how-often': {
     question:
       'A file has the record a. The secondary S3 misses the append of b, so the primary reports an error to C1. How often does a reader at the primary find b in the end?',
-    async play(stage, { c1, s1: primary, s3: secondary }) {
+    async play(stage) {
+      const { c1, s1: primary, s3: secondary } = await fileWith(stage, 'a');
       stage.cut({ from: primary, to: secondary });
       await stage.call(c1, 'append', FILE, 'b');
       await stage.call(c1, 'open', FILE);
@@ -149,7 +149,8 @@ export const GFS_QUESTIONS = askedAfter(fileWithA, gfs, datacenter, {
   'old-primary': {
     question:
       'C1 has cached that S1 is the primary. S1 was down, and another server is the primary now. C1 sends the record c to S1. Is c in the file when C1 is told “ok”?',
-    async play(stage, { c1, c2, s1: old }) {
+    async play(stage) {
+      const { c1, c2, s1: old } = await fileWith(stage, 'a');
       // No other server is there that could take its place.
       stage.crash(old, stage.node('chunkserver 3'), stage.node('chunkserver 4'));
       await stage.call(c2, 'append', FILE, 'b');
@@ -174,7 +175,7 @@ export const GFS_QUESTIONS = askedAfter(fileWithA, gfs, datacenter, {
   'old-list': {
     question:
       'A file has the record a, and C2 has cached which servers have it. The nearest one, S3, misses the append of b. Which records does C2 find, duplicates aside, and which after it opens the file again?',
-    async playWithOwnSetUp(stage) {
+    async play(stage) {
       const { c1, c2: reader, s3: nearest } = await fileWith(stage, 'a', 'rack-3');
       await stage.call(reader, 'open', FILE);
       stage.crash(nearest);
@@ -196,7 +197,8 @@ export const GFS_QUESTIONS = askedAfter(fileWithA, gfs, datacenter, {
 
   'coordinator-restarts': {
     question: 'A file has the record a. The coordinator crashes and restarts. Has it forgotten the file?',
-    async play(stage, { c1 }) {
+    async play(stage) {
+      const { c1 } = await fileWith(stage, 'a');
       stage.crash(stage.node('coordinator'));
       stage.restart(stage.node('coordinator'));
       const found = await recordsAt(stage, c1);
@@ -211,7 +213,7 @@ export const GFS_QUESTIONS = askedAfter(fileWithA, gfs, datacenter, {
   checkpoint: {
     question:
       'After 40 new files, the coordinator has replaced most of its log by a checkpoint. It crashes and restarts. How many files does it know?',
-    async playWithOwnSetUp(stage) {
+    async play(stage) {
       const c1 = stage.clientAt('rack-1');
       stage.name({ C1: c1, CO: stage.node('coordinator') });
       const files = Array.from({ length: 40 }, (_, i) => `file ${i}`);
@@ -231,7 +233,8 @@ export const GFS_QUESTIONS = askedAfter(fileWithA, gfs, datacenter, {
   'two-primaries': {
     question:
       'A file has the record a. The coordinator cannot reach the primary S1, but clients can. C2 asks the coordinator for a primary and appends b, and C1 appends c at S1. Does a split brain lose one of them?',
-    async play(stage, { c1, c2, s1: primary }) {
+    async play(stage) {
+      const { c1, c2, s1: primary } = await fileWith(stage, 'a');
       stage.cutBothWays(stage.node('coordinator'), primary);
       await stage.sleep(500);
       await stage.call(c2, 'append', FILE, 'b');
@@ -261,7 +264,7 @@ export const GFS_QUESTIONS = askedAfter(fileWithA, gfs, datacenter, {
   'stale-comes-first': {
     question:
       'A file has the record a. S3 is down, and misses the append of b. Then S1 and S2 crash, and S3 comes back first. Does the coordinator use its old copy?',
-    async playWithOwnSetUp(stage) {
+    async play(stage) {
       const { c1, c2: reader, s1, s2, s3 } = await fileWith(stage, 'a', 'rack-3');
       stage.crash(s3);
       await stage.call(c1, 'append', FILE, 'b');
@@ -284,7 +287,7 @@ export const GFS_QUESTIONS = askedAfter(fileWithA, gfs, datacenter, {
   'new-replica': {
     question:
       'A chunkserver is lost for good. The coordinator copies its chunk to another server while clients go on appending. Does the new replica miss a record?',
-    async playWithOwnSetUp(stage) {
+    async play(stage) {
       const { c1, s1, s2, s3 } = await fileWith(stage, '0');
       stage.crash(s3);
       for (let i = 1; i < 40; i++) {
@@ -305,8 +308,9 @@ export const GFS_QUESTIONS = askedAfter(fileWithA, gfs, datacenter, {
   'power-failure': {
     question:
       'A client is told that its record is appended. Then the whole building loses power, and all servers restart. Is the record still there?',
-    async play(stage, { c1 }) {
+    async play(stage) {
       const { servers } = stage.system;
+      const { c1 } = await fileWith(stage, 'a');
       stage.crash(...servers);
       stage.restart(...servers);
       const found = await Promise.race([recordsAt(stage, c1), stage.sleep(2_000).then(() => 'no answer')]);
@@ -323,8 +327,9 @@ export const GFS_QUESTIONS = askedAfter(fileWithA, gfs, datacenter, {
   'version-on-disk': {
     question:
       'A chunk with the record a gets a new lease, and so a new version number. Before the next append, all machines lose power. Can the chunk be read when the servers are back?',
-    async play(stage, { c1, c2 }) {
+    async play(stage) {
       const { servers } = stage.system;
+      const { c1, c2 } = await fileWith(stage, 'a');
       await stage.sleep(LEASE_EXPIRED_MS);
       stage.begin();
       stage.delay(stage.node('coordinator'), c2, 100);
@@ -348,7 +353,7 @@ export const GFS_QUESTIONS = askedAfter(fileWithA, gfs, datacenter, {
   'bad-disk': {
     question:
       'The disk of the nearest replica, S1, has changed a letter of the record “hello”. What does a reader get?',
-    async playWithOwnSetUp(stage) {
+    async play(stage) {
       const { c1, s1: nearest } = await fileWith(stage, 'hello');
       const [handle] = (await stage.call<number[]>(nearest, 'handles')) ?? [];
       await stage.call(nearest, 'corrupt', handle);
@@ -369,7 +374,7 @@ export const GFS_QUESTIONS = askedAfter(fileWithA, gfs, datacenter, {
     question:
       'What if the coordinator’s clock ran three times as fast as the others? S1 has the only replica, and the lease. S3 comes up to take a copy, and C1 appends b. Then C2, whose nearest server is S3, opens the file.',
     whatIf: true,
-    async playWithOwnSetUp(stage) {
+    async play(stage) {
       const { c1, c2, s1, s3 } = castOf(stage, 'rack-3');
       stage.crash(...stage.running('chunkserver').filter((server) => server !== s1));
       await stage.sleep(1_500);
@@ -391,7 +396,8 @@ export const GFS_QUESTIONS = askedAfter(fileWithA, gfs, datacenter, {
   'deleted-file': {
     question:
       'A file is deleted while one of its chunkservers is down. That one comes back. Does it keep its chunk forever?',
-    async play(stage, { c1: client, s3: down }) {
+    async play(stage) {
+      const { c1: client, s3: down } = await fileWith(stage, 'a');
       stage.crash(down);
       await stage.call(client, 'delete', FILE);
       stage.restart(down);

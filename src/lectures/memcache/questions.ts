@@ -1,14 +1,15 @@
 import { memcache, memcacheWith } from '../../compare/systems/memcache.ts';
 import { threeRegions } from '../../compare/topology.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import { askedAfter, inFile } from '../question.ts';
+import { askedAbout, inFile } from '../question.ts';
 import { countersOf, nameEurope, nameParties, queriesOf, storeV1, valueOfK } from './cast.ts';
 
-export const MEMCACHE_QUESTIONS = askedAfter(storeV1, memcache, threeRegions, {
+export const MEMCACHE_QUESTIONS = askedAbout(memcache, threeRegions, {
   'stale-set': {
     question:
       'k is not in the cache. C1 misses, and reads v1 from the database. C2 writes v2, and deletes k from the cache. Only now does C1 set k to v1. What do others read from then on?',
-    async play(stage, { one, two, database }) {
+    async play(stage) {
+      const { one, two, database } = await storeV1(stage);
       stage.delay(database, one, 50);
       const slow = valueOfK(stage, one);
       await stage.sleep(10);
@@ -27,7 +28,8 @@ export const MEMCACHE_QUESTIONS = askedAfter(storeV1, memcache, threeRegions, {
     question:
       'C1, in cluster 1, misses k and reads v1 from the database. C2 writes v2, but deletes k only in its own cluster 2. Only now does C1 set k to v1. What is read in cluster 1 from then on?',
     system: memcacheWith({ clusters: 2 }),
-    async play(stage, { one, two, database }) {
+    async play(stage) {
+      const { one, two, database } = await storeV1(stage);
       stage.delay(database, one, 50);
       const slow = valueOfK(stage, one);
       await stage.sleep(10);
@@ -45,7 +47,8 @@ export const MEMCACHE_QUESTIONS = askedAfter(storeV1, memcache, threeRegions, {
     question:
       'Cluster 2 is new, and copies values from cluster 1, which has k = v1. C2, in cluster 2, writes v2, and reads k before cluster 1 has heard of that. What does C2 read, and what three seconds later?',
     system: memcacheWith({ clusters: 2, coldCluster: 1 }),
-    async play(stage, { one, two, database, cache }) {
+    async play(stage) {
+      const { one, two, database, cache } = await storeV1(stage);
       await valueOfK(stage, one);
       stage.begin();
       stage.delay(database, cache, 500);
@@ -66,6 +69,7 @@ export const MEMCACHE_QUESTIONS = askedAfter(storeV1, memcache, threeRegions, {
     question:
       'k is v1. C1 in Europe writes v2 to the primary region, in America, and reads k. The write has not been replicated to Europe yet. What does C1 see?',
     async play(stage) {
+      await storeV1(stage);
       const [c1] = nameEurope(stage);
       stage.delay(stage.node('us-east database 0'), stage.node('eu database 0'), 2_000);
       await stage.write(c1, 'k', 'v2');
@@ -82,6 +86,7 @@ export const MEMCACHE_QUESTIONS = askedAfter(storeV1, memcache, threeRegions, {
       'In memcache, key k has one remote marker, which any replicated write of k clears. C1 and then C2 write k from Europe. Only C1’s write has been replicated to Europe when C2 reads k. Does C2 see its own write?',
     whatIf: true,
     async play(stage) {
+      await storeV1(stage);
       const [c1, c2] = nameEurope(stage);
       const first = stage.write(c1, 'k', 'v2');
       await stage.sleep(20);
@@ -100,7 +105,8 @@ export const MEMCACHE_QUESTIONS = askedAfter(storeV1, memcache, threeRegions, {
 
   'own-write': {
     question: 'k is v1. C1 writes v2, and reads k at once. The database has not told the caches yet. What does C1 see?',
-    async play(stage, { one, database, cache }) {
+    async play(stage) {
+      const { one, database, cache } = await storeV1(stage);
       await valueOfK(stage, one);
       stage.begin();
       stage.delay(database, cache, 500);
@@ -116,7 +122,8 @@ export const MEMCACHE_QUESTIONS = askedAfter(storeV1, memcache, threeRegions, {
   'missed-delete': {
     question:
       'k is v1. C1 writes v2 to the database, and crashes before it can delete k from the cache. For how long do others read v1?',
-    async play(stage, { one, two }) {
+    async play(stage) {
+      const { one, two } = await storeV1(stage);
       await valueOfK(stage, two);
       stage.begin();
       stage.crashAfter(one, 'send');
@@ -136,7 +143,8 @@ export const MEMCACHE_QUESTIONS = askedAfter(storeV1, memcache, threeRegions, {
     question:
       'Cluster 1 has cached k = v1. C2, in cluster 2, writes v2, and the database’s delete for cluster 1 gets lost. What does C1 read in cluster 1, a second later?',
     system: memcacheWith({ clusters: 2 }),
-    async play(stage, { one, two, database, cache }) {
+    async play(stage) {
+      const { one, two, database, cache } = await storeV1(stage);
       await valueOfK(stage, one);
       stage.begin();
       const deletes = stage.cut({ from: database, to: cache });
@@ -160,7 +168,8 @@ export const MEMCACHE_QUESTIONS = askedAfter(storeV1, memcache, threeRegions, {
     question:
       'k is v1. What if a writer deleted k from the cache before it writes to the database? C1 writes v2, and C2 reads k meanwhile. What does C1 read, before the database’s own delete arrives?',
     whatIf: true,
-    async play(stage, { one, two, database, cache }) {
+    async play(stage) {
+      const { one, two, database, cache } = await storeV1(stage);
       stage.delay(one, database, 50);
       stage.delay(database, cache, 500);
       const written = stage.write(one, 'k', 'v2');
@@ -188,7 +197,8 @@ export const MEMCACHE_QUESTIONS = askedAfter(storeV1, memcache, threeRegions, {
     question:
       'What if a writer set k in the cache, and did not delete it? C1 writes v2, and then C2 writes v3, but C1’s message to the cache comes last. What do others read from then on?',
     whatIf: true,
-    async play(stage, { one, two, cache }) {
+    async play(stage) {
+      const { one, two, cache } = await storeV1(stage);
       stage.delay(one, cache, 100);
       const first = stage.write(one, 'k', 'v2');
       await stage.sleep(10);
@@ -219,7 +229,8 @@ export const MEMCACHE_QUESTIONS = askedAfter(storeV1, memcache, threeRegions, {
   herd: {
     question:
       'k is popular, and somebody has just deleted it from the cache. Thirty requests miss at the same time. How many read the database?',
-    async play(stage, { one, two }) {
+    async play(stage) {
+      const { one, two } = await storeV1(stage);
       const before = await queriesOf(stage);
       await Promise.all(Array.from({ length: 30 }, (_, i) => valueOfK(stage, i % 2 === 0 ? one : two)));
       return `${(await queriesOf(stage)) - before} of the 30 requests`;
@@ -237,7 +248,8 @@ export const MEMCACHE_QUESTIONS = askedAfter(storeV1, memcache, threeRegions, {
 
   'lease-holder-dies': {
     question: 'C1 holds the lease to refresh k, and crashes. Can anybody else ever read k?',
-    async play(stage, { one, two }) {
+    async play(stage) {
+      const { one, two } = await storeV1(stage);
       stage.crashAfter(one, 'send', { skip: 1 });
       void stage.call(one, 'request', { id: 'unfinished', steps: [{ op: 'read', key: 'k' }] });
       await stage.sleep(10);
@@ -260,7 +272,8 @@ export const MEMCACHE_QUESTIONS = askedAfter(storeV1, memcache, threeRegions, {
 
   'failed-server': {
     question: 'The cache server of k fails, and k is read a hundred times. How many of these reads reach the database?',
-    async play(stage, { one, two, cache }) {
+    async play(stage) {
+      const { one, two, cache } = await storeV1(stage);
       stage.crash(cache);
       const before = await queriesOf(stage);
       for (let i = 0; i < 50; i++) await Promise.all([valueOfK(stage, one), valueOfK(stage, two)]);
@@ -278,7 +291,8 @@ export const MEMCACHE_QUESTIONS = askedAfter(storeV1, memcache, threeRegions, {
   'gutter-is-not-told': {
     question:
       'The cache server of k has failed, and Gutter has k = v1. Deletes are not sent to Gutter. A client writes v2. What do others read?',
-    async play(stage, { one, two, cache }) {
+    async play(stage) {
+      const { one, two, cache } = await storeV1(stage);
       stage.crash(cache);
       await valueOfK(stage, two);
       await stage.write(one, 'k', 'v2');
@@ -299,7 +313,7 @@ export const MEMCACHE_QUESTIONS = askedAfter(storeV1, memcache, threeRegions, {
     question:
       'A region gets a second cluster, with empty caches. Its clients ask for 50 keys that the first cluster has. How many queries does the database get?',
     system: memcacheWith({ clusters: 2, coldCluster: 1 }),
-    async playWithOwnSetUp(stage) {
+    async play(stage) {
       nameParties(stage);
       const [old, fresh] = stage.clientsAt('us-east') as [SimNode, SimNode];
       const keys = Array.from({ length: 50 }, (_, i) => `key ${i}`);
@@ -321,7 +335,8 @@ export const MEMCACHE_QUESTIONS = askedAfter(storeV1, memcache, threeRegions, {
     question:
       'One key is so popular that its cache server cannot keep up. The region doubles its cache servers, as a second cluster. How many of 60 gets does the busiest server have then?',
     system: memcacheWith({ clusters: 2 }),
-    async play(stage, { one, two }) {
+    async play(stage) {
+      const { one, two } = await storeV1(stage);
       await valueOfK(stage, one);
       await valueOfK(stage, two);
       stage.begin();
@@ -342,7 +357,8 @@ export const MEMCACHE_QUESTIONS = askedAfter(storeV1, memcache, threeRegions, {
       'A page needs 40 keys, and fetches them in parallel. What if the region’s eight cache servers were one cluster, and not four clusters of two?',
     whatIf: true,
     system: memcacheWith({ clusters: 4 }),
-    async play(stage, { one }) {
+    async play(stage) {
+      const { one } = await storeV1(stage);
       const repliers = new Set<SimNode>();
       stage.world.observers.add({ onReply: ({ method, to }) => void (method === 'Get' && repliers.add(to)) });
       await stage.read(one, ...Array.from({ length: 40 }, (_, i) => `key ${i}`));
@@ -359,7 +375,7 @@ export const MEMCACHE_QUESTIONS = askedAfter(storeV1, memcache, threeRegions, {
     question:
       'A region has two clusters and a regional pool. Clients of both clusters look at the same 20 photos, which are rarely requested. How many copies are in memory?',
     system: memcacheWith({ clusters: 2 }),
-    async playWithOwnSetUp(stage) {
+    async play(stage) {
       nameParties(stage);
       stage.name({ pool: stage.system.servers.filter(({ spec }) => spec.name.startsWith('us-east regional')) });
       const [one, two] = stage.clientsAt('us-east') as [SimNode, SimNode];

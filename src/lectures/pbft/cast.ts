@@ -31,10 +31,8 @@ export async function inspect(stage: Stage, replica: SimNode): Promise<ReplicaSt
 }
 
 /** The primary tells the last backup that number 1 is empty, and the others that it is a write. */
-export async function tellTwoExplanations(
-  stage: Stage,
-  { R0, R1, last, C1 }: ReturnType<typeof castOf>,
-): Promise<string> {
+export async function tellTwoExplanations(stage: Stage): Promise<string> {
+  const { R0, R1, last, C1 } = castOf(stage);
   stage.leaveOut(/^(commit|reply|request)/);
   await corrupt(stage, R0, 'two stories');
   await stage.write(C1, 'x', '1');

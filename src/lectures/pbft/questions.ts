@@ -1,14 +1,15 @@
 import { pbft } from '../../compare/systems/pbft.ts';
 import { rack } from '../../compare/topology.ts';
 import { within } from '../../testkit/lab-test/within.ts';
-import { askedAfter, inFile } from '../question.ts';
+import { askedAbout, inFile } from '../question.ts';
 import { castOf, corrupt, inspect, SUSPECTED_MS, tellTwoExplanations } from './cast.ts';
 
-export const PBFT_QUESTIONS = askedAfter(castOf, pbft, rack, {
+export const PBFT_QUESTIONS = askedAbout(pbft, rack, {
   'one-reply': {
     question: 'C1 has written x = 1, and reads it. The quickest replica lies. What if C1 believed the first reply?',
     whatIf: true,
-    async play(stage, { R0, R1, R2, last, C1 }) {
+    async play(stage) {
+      const { R0, R1, R2, last, C1 } = castOf(stage);
       await stage.write(C1, 'x', '1');
       await stage.sleep(1);
       stage.begin();
@@ -25,7 +26,8 @@ export const PBFT_QUESTIONS = askedAfter(castOf, pbft, rack, {
 
   'forged-request': {
     question: 'C1 writes x = 1. The primary passes the request on with another value. What does C1 read afterwards?',
-    async play(stage, { R0, C1 }) {
+    async play(stage) {
+      const { R0, C1 } = castOf(stage);
       stage.leaveOut(/^(prepare|commit|reply|request|view-change|asks|in view)|read x$|executed$/);
       await corrupt(stage, R0, 'forged writes');
       await stage.write(C1, 'x', '1');
@@ -70,7 +72,8 @@ export const PBFT_QUESTIONS = askedAfter(castOf, pbft, rack, {
   'silent-primary': {
     question:
       'The primary answers all messages, but assigns no sequence number to the request of C1. Is the request ever executed?',
-    async play(stage, { R0, R1, C1 }) {
+    async play(stage) {
+      const { R0, R1, C1 } = castOf(stage);
       stage.leaveOut(/^(prepare|commit|reply|view-change)|executed$/);
       await corrupt(stage, R0, 'no pre-prepares');
       const done = await within(stage.world, 2 * SUSPECTED_MS, stage.write(C1, 'x', '1'));
@@ -88,7 +91,8 @@ export const PBFT_QUESTIONS = askedAfter(castOf, pbft, rack, {
 
   'lone-accuser': {
     question: 'The primary is honest. R3 is Byzantine, and asks for a view change. Do the others follow?',
-    async play(stage, { R1, last }) {
+    async play(stage) {
+      const { R1, last } = castOf(stage);
       await stage.call(last, 'accuse');
       await stage.sleep(10);
       const { view } = await inspect(stage, R1);
@@ -106,7 +110,8 @@ export const PBFT_QUESTIONS = askedAfter(castOf, pbft, rack, {
     question:
       'Only R3 gets enough prepares for x = A and then x = B. The others change the view without R3, and choose the other order. What if R3 executed what is prepared, without commits?',
     whatIf: true,
-    async play(stage, { R0, R1, R2, last: R3, C1, C2 }) {
+    async play(stage) {
+      const { R0, R1, R2, last: R3, C1, C2 } = castOf(stage);
       stage.name({ C2 });
       const others = [R0, R1, R2];
       for (const from of [...others, R3]) stage.cut({ from, to: from === R0 ? [R1] : others });
@@ -138,7 +143,8 @@ export const PBFT_QUESTIONS = askedAfter(castOf, pbft, rack, {
   'lying-successor': {
     question:
       'C1 has written x = 1 while R3 was away. The view changes, and the new primary R1 says that nothing was prepared. Does R3 get the write?',
-    async play(stage, { R0, R1, last: R3, C1 }) {
+    async play(stage) {
+      const { R0, R1, last: R3, C1 } = castOf(stage);
       stage.leaveOut(/^(pre|commit|reply|request|view-change|asks|in view|y =)|executed$/);
       await corrupt(stage, R1, 'empty new view');
       stage.partition([R3]);

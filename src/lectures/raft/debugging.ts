@@ -1,14 +1,15 @@
 import { oneMillisecond } from '../../compare/topology.ts';
-import { askedAfter } from '../question.ts';
+import { askedAbout } from '../question.ts';
 import { Group, HEARTBEATS_MS } from './group.ts';
 import { changedRaft, raftWith } from './raft-with.ts';
 
-export const DEBUGGING_QUESTIONS = askedAfter(Group.on, raftWith({ hasTimers: true }), oneMillisecond, {
+export const DEBUGGING_QUESTIONS = askedAbout(raftWith({ hasTimers: true }), oneMillisecond, {
   'strictly-longer': {
     question:
       'A student’s servers vote only for a candidate whose log is longer than their own: > in the place of >=. Which symptom does the first test show?',
     whatIf: true,
-    async play(_stage, group) {
+    async play(stage) {
+      const group = new Group(stage);
       return (await group.leaderWithin(2_000)) === undefined
         ? 'terms go up and up, and nobody gets a vote'
         : 'none: a leader is elected';
@@ -25,7 +26,7 @@ export const DEBUGGING_QUESTIONS = askedAfter(Group.on, raftWith({ hasTimers: tr
     question:
       'A student’s servers keep votedFor when they see a higher term. The first election works. What happens when that leader crashes?',
     whatIf: true,
-    async playWithOwnSetUp(stage) {
+    async play(stage) {
       const group = await Group.ledByS1(stage);
       group.crash('S1');
       return (await group.leaderWithin(2_000)) === undefined
@@ -45,7 +46,8 @@ export const DEBUGGING_QUESTIONS = askedAfter(Group.on, raftWith({ hasTimers: tr
       'A student’s code treats votedFor = 0 as “no vote”, and S1 has id 0. S1 and S3 both ask S2 for its vote in term 1. What does the test see?',
     whatIf: true,
     system: raftWith({}),
-    async play(_stage, group) {
+    async play(stage) {
+      const group = new Group(stage);
       group.partition(['S1'], ['S3']);
       await group.timeOut('S1');
       await group.timeOut('S3');
@@ -65,7 +67,8 @@ export const DEBUGGING_QUESTIONS = askedAfter(Group.on, raftWith({ hasTimers: tr
       'A student’s candidate counts replies, and asks again when one is slow. Of five servers, S1 reaches only the slow S2. Can S1 become the leader?',
     whatIf: true,
     system: raftWith({ servers: 5 }),
-    async play(stage, group) {
+    async play(stage) {
+      const group = new Group(stage);
       group.partition(['S1', 'S2'], ['S3', 'S4', 'S5']);
       group.delay('S2', 'S1', 150);
       await group.timeOut('S1');

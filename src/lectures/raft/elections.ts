@@ -1,16 +1,16 @@
 import { known } from '../../base/assert.ts';
 import { oneMillisecond } from '../../compare/topology.ts';
-import { askedAfter } from '../question.ts';
+import { askedAbout } from '../question.ts';
 import { Group, HEARTBEATS_MS } from './group.ts';
 import { changedRaft, raftWith } from './raft-with.ts';
 
-export const ELECTION_QUESTIONS = askedAfter(Group.ledByS1, raftWith({ hasTimers: true }), oneMillisecond, {
+export const ELECTION_QUESTIONS = askedAbout(raftWith({ hasTimers: true }), oneMillisecond, {
   'two-servers': {
     question:
       'A service has two servers. What if each may go on alone when it hears nothing of the other, and the network between them breaks?',
     whatIf: true,
     system: raftWith({ servers: 2 }),
-    async playWithOwnSetUp(stage) {
+    async play(stage) {
       const group = new Group(stage);
       group.partition(['S1'], ['S2']);
       await group.timeOut('S1', 'S2');
@@ -32,7 +32,8 @@ export const ELECTION_QUESTIONS = askedAfter(Group.ledByS1, raftWith({ hasTimers
   'two-failures': {
     question: 'Two of five servers have crashed. Can the leader still commit a command?',
     system: raftWith({ servers: 5 }),
-    async play(stage, group) {
+    async play(stage) {
+      const group = await Group.ledByS1(stage);
       group.crash('S4', 'S5');
       await group.submit('S1');
       await stage.sleep(HEARTBEATS_MS);
@@ -53,7 +54,8 @@ export const ELECTION_QUESTIONS = askedAfter(Group.ledByS1, raftWith({ hasTimers
       'What if the leader answered a put as soon as Start() has returned? S1 gets put(x, 1) while it is cut off, and then S2 is elected.',
     whatIf: true,
     system: raftWith({ clients: 1 }),
-    async play(_stage, group) {
+    async play(stage) {
+      const group = await Group.ledByS1(stage);
       group.partition(['S1'], ['S2', 'S3']);
       const told = await group.ask('C1', 'put', 'S1', 'x', '1');
       await group.elect('S2');
@@ -73,7 +75,8 @@ export const ELECTION_QUESTIONS = askedAfter(Group.ledByS1, raftWith({ hasTimers
       'What if a follower executed an entry as soon as it has it? Of five servers, only S2 gets the leader’s entry of term 1. The other three elect S3, which commits an entry of term 2.',
     whatIf: true,
     system: raftWith({ servers: 5 }),
-    async play(stage, group) {
+    async play(stage) {
+      const group = await Group.ledByS1(stage);
       group.partition(['S1', 'S2'], ['S3', 'S4', 'S5']);
       await group.submit('S1');
       await group.elect('S3');
@@ -95,7 +98,7 @@ export const ELECTION_QUESTIONS = askedAfter(Group.ledByS1, raftWith({ hasTimers
     question:
       'S1 and S3 cannot reach each other. Both start an election for term 1, and both request S2’s vote. Can the term have two leaders?',
     system: raftWith({}),
-    async playWithOwnSetUp(stage) {
+    async play(stage) {
       const group = new Group(stage);
       group.partition(['S1'], ['S3']);
       await group.timeOut('S1');
@@ -116,7 +119,8 @@ export const ELECTION_QUESTIONS = askedAfter(Group.ledByS1, raftWith({ hasTimers
   'needless-election': {
     question: 'The timer of S2 goes off although the leader S1 is alive and well. Does the needless election do harm?',
     system: raftWith({}),
-    async play(stage, group) {
+    async play(stage) {
+      const group = await Group.ledByS1(stage);
       void group.timeOut('S2');
       await stage.sleep(0.1);
       // S2’s request has left. Nothing later of S2 reaches S1.
@@ -136,7 +140,7 @@ export const ELECTION_QUESTIONS = askedAfter(Group.ledByS1, raftWith({ hasTimers
   'failed-election': {
     question:
       'All three timers go off at the same moment, and each server votes for itself. Will there ever be a leader?',
-    async playWithOwnSetUp(stage) {
+    async play(stage) {
       const group = new Group(stage);
       await group.timeOut('S1', 'S2', 'S3');
       const leader = await group.leaderWithin(3_000);
@@ -155,7 +159,7 @@ export const ELECTION_QUESTIONS = askedAfter(Group.ledByS1, raftWith({ hasTimers
   'split-vote': {
     question: 'What if all servers had the same election timeout, and started at the same moment?',
     whatIf: true,
-    async playWithOwnSetUp(stage) {
+    async play(stage) {
       const group = new Group(stage);
       const leader = await group.leaderWithin(3_100);
       const { term } = await group.view('S1');
@@ -175,7 +179,8 @@ export const ELECTION_QUESTIONS = askedAfter(Group.ledByS1, raftWith({ hasTimers
     question:
       'Election timeouts are 400 to 800 ms. What if the leader sent a heartbeat only once a second? Nothing fails for three seconds.',
     whatIf: true,
-    async play(stage, group) {
+    async play(stage) {
+      const group = await Group.ledByS1(stage);
       await stage.sleep(3_000);
       const elections = (await group.view('S1')).term - 1;
       return elections === 0 ? 'S1 stays the leader' : `there are ${elections} needless elections`;
@@ -192,7 +197,7 @@ export const ELECTION_QUESTIONS = askedAfter(Group.ledByS1, raftWith({ hasTimers
     question:
       'Heartbeats come every 100 ms. What if the election timeout were only 120 to 180 ms, and the network dropped one heartbeat?',
     whatIf: true,
-    async playWithOwnSetUp(stage) {
+    async play(stage) {
       const group = new Group(stage);
       const leader = known(await group.leaderWithin(3_000), 'leader');
       const follower = leader === 'S1' ? 'S2' : 'S1';
@@ -219,7 +224,8 @@ export const ELECTION_QUESTIONS = askedAfter(Group.ledByS1, raftWith({ hasTimers
     question:
       'What if the election timeout were 10 to 20 seconds, to be safe from needless elections? The leader crashes.',
     whatIf: true,
-    async play(stage, group) {
+    async play(stage) {
+      const group = await Group.ledByS1(stage);
       group.crash('S1');
       const crashedAtMs = stage.world.nowMs;
       await group.leaderWithin(30_000);
@@ -239,7 +245,8 @@ export const ELECTION_QUESTIONS = askedAfter(Group.ledByS1, raftWith({ hasTimers
     question:
       'The leader S1 is cut off together with S2. The other three elect S3. S1 does not know that, and gets a command. Does it execute the command?',
     system: raftWith({ servers: 5 }),
-    async play(_stage, group) {
+    async play(stage) {
+      const group = await Group.ledByS1(stage);
       group.partition(['S1', 'S2'], ['S3', 'S4', 'S5']);
       await group.elect('S3');
       await group.submit('S1', 'S3');
@@ -259,7 +266,8 @@ export const ELECTION_QUESTIONS = askedAfter(Group.ledByS1, raftWith({ hasTimers
     question:
       'S1 was cut off, and S2 has been elected. Now S1 reaches the follower S3 again, but not S2. Does S1 find out that it has been deposed?',
     system: raftWith({}),
-    async play(stage, group) {
+    async play(stage) {
+      const group = await Group.ledByS1(stage);
       group.partition(['S1'], ['S2', 'S3']);
       await group.elect('S2');
       stage.connectAll();

@@ -26,11 +26,6 @@ export class Group {
     this.#stage = stage;
   }
 
-  /** A group that has no leader yet. */
-  static on(stage: Stage): Group {
-    return new Group(stage);
-  }
-
   /** A group whose set-up is over, and whose leader is S1. */
   static async ledByS1(stage: Stage): Promise<Group> {
     const group = new Group(stage);

@@ -1,16 +1,17 @@
 import { oneMillisecond } from '../../compare/topology.ts';
-import { askedAfter } from '../question.ts';
+import { askedAbout } from '../question.ts';
 import { Group, HEARTBEATS_MS } from './group.ts';
 import { changedRaft, onLogs, raftWith } from './raft-with.ts';
 
 const LOGS_WITH_S3_BEHIND = { S1: [1, 1], S2: [1, 1], S3: [1] };
 
-export const LAB_QUESTIONS = askedAfter(Group.ledByS1, raftWith({}), oneMillisecond, {
+export const LAB_QUESTIONS = askedAbout(raftWith({}), oneMillisecond, {
   'one-after-the-other': {
     question:
       'What if the leader called its followers one after the other, and waited for each reply? S2 takes 300 ms to answer. When is a command committed?',
     whatIf: true,
-    async play(_stage, group) {
+    async play(stage) {
+      const group = await Group.ledByS1(stage);
       group.delay('S2', 'S1', 300);
       await group.submit('S1');
       return (await group.view('S1')).executed.length > 0
@@ -30,7 +31,7 @@ export const LAB_QUESTIONS = askedAfter(Group.ledByS1, raftWith({}), oneMillisec
       'What if every RequestVote restarted the election timer, even a rejected one? S3 has too short a log to win, and starts an election every 300 ms.',
     whatIf: true,
     ...onLogs(LOGS_WITH_S3_BEHIND, { hasTimers: true }),
-    async playWithOwnSetUp(stage) {
+    async play(stage) {
       const group = new Group(stage);
       for (let attempt = 0; attempt < 10; attempt++) {
         await group.timeOut('S3');
@@ -50,7 +51,7 @@ export const LAB_QUESTIONS = askedAfter(Group.ledByS1, raftWith({}), oneMillisec
     question:
       'What if a candidate did not check its term when a reply arrives? The vote of S2 for term 1 reaches S1 in term 2, in which S2 has elected S3.',
     whatIf: true,
-    async playWithOwnSetUp(stage) {
+    async play(stage) {
       const group = new Group(stage);
       group.partition(['S1'], ['S3']);
       group.delay('S2', 'S1', 90);
@@ -76,7 +77,8 @@ export const LAB_QUESTIONS = askedAfter(Group.ledByS1, raftWith({}), oneMillisec
     question:
       'What if a heartbeat skipped the check of prevLogTerm, since it has no entries? S1 has an uncommitted entry of term 1. It comes back when S2 has committed another entry in that place.',
     whatIf: true,
-    async play(stage, group) {
+    async play(stage) {
+      const group = await Group.ledByS1(stage);
       group.partition(['S1'], ['S2', 'S3']);
       await group.submit('S1');
       await group.elect('S2');
@@ -100,7 +102,8 @@ export const LAB_QUESTIONS = askedAfter(Group.ledByS1, raftWith({}), oneMillisec
     question:
       'What if a follower always truncated its log after prevLogIndex? A duplicate of the AppendEntries with entry 1 reaches S2 after it has acknowledged entry 2.',
     whatIf: true,
-    async play(stage, group) {
+    async play(stage) {
+      const group = await Group.ledByS1(stage);
       const link = [stage.node('S1'), stage.node('S2')] as const;
       stage.changeLinks({ duplicateProbability: 1, duplicateDelayMs: [50, 50] }, ...link);
       await group.submit('S1');
@@ -123,7 +126,8 @@ export const LAB_QUESTIONS = askedAfter(Group.ledByS1, raftWith({}), oneMillisec
     question:
       'What if the leader set matchIndex to the length of its log when a reply arrives? It has appended entry 2 while the reply to entry 1 was on its way.',
     whatIf: true,
-    async play(_stage, group) {
+    async play(stage) {
+      const group = await Group.ledByS1(stage);
       group.crash('S3');
       group.delay('S2', 'S1', 30);
       await group.submit('S1');

@@ -1,5 +1,5 @@
 import { oneMillisecond } from '../../compare/topology.ts';
-import { askedAfter } from '../question.ts';
+import { askedAbout } from '../question.ts';
 import { Group } from './group.ts';
 import { changedRaft, type Logs, onLogs, raftWith } from './raft-with.ts';
 
@@ -30,12 +30,13 @@ const DIVERGED_LOGS = { S1: endingIn(5), S2: endingIn(6), S3: endingIn(6) };
 
 const ON_FIGURE_7 = onLogs(FIGURE_7, { term: 8 });
 
-export const LOG_QUESTIONS = askedAfter(Group.on, raftWith({}), oneMillisecond, {
+export const LOG_QUESTIONS = askedAbout(raftWith({}), oneMillisecond, {
   'roll-back': {
     question:
       'The logs show the term of each entry. S3 is elected for term 6, and appends an entry. What does the log of S2 hold afterwards?',
     ...onLogs(LOGS_BEFORE_TERM_6),
-    async play(_stage, group) {
+    async play(stage) {
+      const group = new Group(stage);
       await group.elect('S3');
       await group.submit('S3');
       return `S2 has ${(await group.view('S2')).log.join(' ')}, and the leader ${(await group.view('S3')).log.join(' ')}`;
@@ -53,7 +54,8 @@ export const LOG_QUESTIONS = askedAfter(Group.on, raftWith({}), oneMillisecond, 
       'Why not elect the server with the longest log? The entry of term 8 is on a majority, and may be committed. S1, whose log is longer but lacks that entry, starts an election.',
     whatIf: true,
     ...onLogs(LOGS_AFTER_TERM_8),
-    async play(_stage, group) {
+    async play(stage) {
+      const group = new Group(stage);
       await group.timeOut('S1');
       await group.submit('S1');
       const [{ isLeader }, { log }] = [await group.view('S1'), await group.view('S2')];
@@ -71,7 +73,8 @@ export const LOG_QUESTIONS = askedAfter(Group.on, raftWith({}), oneMillisecond, 
     question:
       'S1 was elected for terms 6 and 7, but replicated no entry from those terms. It crashes, and S2 and S3 reboot with logs that end in term 5. For which term is S2 elected?',
     ...onLogs(LOGS_AFTER_TERM_7, { term: 7 }),
-    async play(_stage, group) {
+    async play(stage) {
+      const group = new Group(stage);
       group.crash('S1');
       await group.restart('S2', 'S3');
       await group.elect('S2');
@@ -90,7 +93,8 @@ export const LOG_QUESTIONS = askedAfter(Group.on, raftWith({}), oneMillisecond, 
     question:
       'All logs end in term 1, and entry 2 is committed. S1 is down. Can S3, which lacks that entry, be elected?',
     ...onLogs(LOGS_OF_TERM_1),
-    async play(_stage, group) {
+    async play(stage) {
+      const group = new Group(stage);
       group.crash('S1');
       await group.timeOut('S3');
       await group.submit('S3');
@@ -109,7 +113,8 @@ export const LOG_QUESTIONS = askedAfter(Group.on, raftWith({}), oneMillisecond, 
     question:
       'Figure 7 of the Raft paper: the leader L is dead, and a candidate needs four of seven votes. Which servers could be elected?',
     ...ON_FIGURE_7,
-    async play(stage, group) {
+    async play(stage) {
+      const group = new Group(stage);
       const candidates = ['a', 'b', 'c', 'd', 'e', 'f'];
       const elections: { candidate: string; voters: string[]; isLeader: boolean }[] = [];
       group.crash('L');
@@ -139,7 +144,8 @@ export const LOG_QUESTIONS = askedAfter(Group.on, raftWith({}), oneMillisecond, 
     question:
       'Figure 7 of the Raft paper: the leader is dead, and server (a) starts an election. The log of (d) has a higher last term, and its rejection arrives first. Can (d) keep (a) from winning?',
     ...ON_FIGURE_7,
-    async play(stage, group) {
+    async play(stage) {
+      const group = new Group(stage);
       group.crash('L');
       for (const voter of ['b', 'c', 'e', 'f']) group.delay(voter, 'a', 1);
       await stage.sleep(1);
@@ -160,7 +166,8 @@ export const LOG_QUESTIONS = askedAfter(Group.on, raftWith({}), oneMillisecond, 
       'Figure 8: S1 leads term 4, and replicates its old entry from term 2 to S3. What if it committed the entry now, since a majority has it? Then S1 crashes, and S5 starts an election.',
     whatIf: true,
     ...onLogs(FIGURE_8),
-    async play(stage, group) {
+    async play(stage) {
+      const group = new Group(stage);
       group.partition(['S1', 'S2', 'S3'], ['S4', 'S5']);
       await group.elect('S1');
       const [, first] = (await group.view('S1')).executed;
@@ -183,7 +190,8 @@ export const LOG_QUESTIONS = askedAfter(Group.on, raftWith({}), oneMillisecond, 
     question:
       'Figure 8: S1 leads term 4, and gets its entry of term 2 and a new one of term 4 onto S2 and S3. Then it crashes. Can S5 still overwrite the entry of term 2?',
     ...onLogs(FIGURE_8),
-    async play(stage, group) {
+    async play(stage) {
+      const group = new Group(stage);
       group.partition(['S1', 'S2', 'S3'], ['S4', 'S5']);
       await group.elect('S1');
       await group.submit('S1');
@@ -205,7 +213,8 @@ export const LOG_QUESTIONS = askedAfter(Group.on, raftWith({}), oneMillisecond, 
     question:
       'S2 is elected. S1 has ten entries of term 5 that must be overwritten. With the fast backup of the lecture, how many AppendEntries does S1 reject?',
     ...onLogs(DIVERGED_LOGS),
-    async play(stage, group) {
+    async play(stage) {
+      const group = new Group(stage);
       let refusals = 0;
       stage.world.observers.add({
         onReply: (_rpc, reply) => void (refusals += Number(JSON.parse(reply).success === false)),

@@ -1,6 +1,6 @@
 import { oneMillisecond } from '../../compare/topology.ts';
 import { SERVER, STORAGE } from '../../harness/machine/machine.ts';
-import { askedAfter } from '../question.ts';
+import { askedAbout } from '../question.ts';
 import type { Stage } from '../stage.ts';
 import { Group, HEARTBEATS_MS } from './group.ts';
 import { changedRaft, raftWith } from './raft-with.ts';
@@ -8,7 +8,8 @@ import { changedRaft, raftWith } from './raft-with.ts';
 const TIMED_PUTS = 10;
 
 /** Lets all servers reboot after put(x, 1), and reads x at the next leader. */
-async function readAfterReboot(stage: Stage, group: Group): Promise<string> {
+async function readAfterReboot(stage: Stage): Promise<string> {
+  const group = await Group.ledByS1(stage);
   await group.ask('C1', 'put', 'S1', 'x', '1');
   await stage.sleep(HEARTBEATS_MS);
   await group.restart('S1', 'S2', 'S3');
@@ -17,12 +18,13 @@ async function readAfterReboot(stage: Stage, group: Group): Promise<string> {
   return x === '1' ? 'yes: C1 reads x = 1' : `no: C1 reads ${x || 'nothing'}`;
 }
 
-export const PERSISTENCE_QUESTIONS = askedAfter(Group.ledByS1, raftWith({}), oneMillisecond, {
+export const PERSISTENCE_QUESTIONS = askedAbout(raftWith({}), oneMillisecond, {
   'forget-log': {
     question:
       'What if a follower forgot its log in a crash? S1 and S2 commit an entry that S3 lacks. S2 reboots, S1 dies, and S3 starts an election.',
     whatIf: true,
-    async play(stage, group) {
+    async play(stage) {
+      const group = await Group.ledByS1(stage);
       group.partition(['S1', 'S2'], ['S3']);
       await group.submit('S1');
       group.crash('S1');
@@ -45,7 +47,7 @@ export const PERSISTENCE_QUESTIONS = askedAfter(Group.ledByS1, raftWith({}), one
     question:
       'What if a server forgot votedFor in a crash? S2 votes for S1 and reboots. Then S3 asks for its vote in the same term.',
     whatIf: true,
-    async playWithOwnSetUp(stage) {
+    async play(stage) {
       const group = new Group(stage);
       group.partition(['S1'], ['S3']);
       await group.timeOut('S1');
@@ -68,7 +70,8 @@ export const PERSISTENCE_QUESTIONS = askedAfter(Group.ledByS1, raftWith({}), one
     question:
       'What if a server forgot currentTerm in a crash? S2 helps to elect S3 for term 2, and reboots. Then S1, the leader of term 1, sends it an entry.',
     whatIf: true,
-    async play(_stage, group) {
+    async play(stage) {
+      const group = await Group.ledByS1(stage);
       group.partition(['S1'], ['S2', 'S3']);
       await group.elect('S3');
       group.partition(['S1', 'S2'], ['S3']);
@@ -89,7 +92,8 @@ export const PERSISTENCE_QUESTIONS = askedAfter(Group.ledByS1, raftWith({}), one
   'forget-commit-index': {
     question:
       'commitIndex is not saved. S1 reboots with two entries in its log, of which only the first was committed. Is it a problem that S1 has forgotten this?',
-    async play(stage, group) {
+    async play(stage) {
+      const group = await Group.ledByS1(stage);
       await group.submit('S1');
       group.partition(['S1'], ['S2', 'S3']);
       await group.submit('S1');
@@ -119,7 +123,8 @@ export const PERSISTENCE_QUESTIONS = askedAfter(Group.ledByS1, raftWith({}), one
       'A round trip takes 1 ms. What if the servers had hard disks, which need 10 ms for a write: how many puts per second would one client get?',
     whatIf: true,
     system: raftWith({ clients: 1, machine: SERVER }),
-    async play(stage, group) {
+    async play(stage) {
+      const group = await Group.ledByS1(stage);
       await stage.sleep(HEARTBEATS_MS);
       const startMs = stage.world.nowMs;
       for (let i = 0; i < TIMED_PUTS; i++) await group.ask('C1', 'put', 'S1', 'x', `${i}`);
@@ -148,7 +153,8 @@ export const PERSISTENCE_QUESTIONS = askedAfter(Group.ledByS1, raftWith({}), one
   'log-grows': {
     question: 'A client puts the same key 100 times. Does a server have to keep all 100 entries?',
     system: raftWith({ clients: 1, maxRaftState: 500 }),
-    async play(_stage, group) {
+    async play(stage) {
+      const group = await Group.ledByS1(stage);
       for (let i = 0; i < 100; i++) await group.ask('C1', 'put', 'S1', 'x', `${i}`);
       const { log, lastIncludedIndex } = await group.view('S1');
       return `${log.length < 100 ? 'no' : 'yes'}: it keeps ${log.length} entries${lastIncludedIndex > 0 ? ' and a snapshot' : ''}`;
@@ -175,7 +181,8 @@ export const PERSISTENCE_QUESTIONS = askedAfter(Group.ledByS1, raftWith({}), one
   'install-snapshot': {
     question: 'S3 was down, and the leader has discarded the entries that S3 lacks. Can S3 ever catch up?',
     system: raftWith({ clients: 1, maxRaftState: 1 }),
-    async play(stage, group) {
+    async play(stage) {
+      const group = await Group.ledByS1(stage);
       group.crash('S3');
       await group.ask('C1', 'put', 'S1', 'x', '1');
       await stage.sleep(HEARTBEATS_MS);

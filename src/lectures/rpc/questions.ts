@@ -2,7 +2,7 @@ import { crawler } from '../../compare/systems/crawler.ts';
 import { atMostOnce, bestEffort, slowServer } from '../../compare/systems/rpc.ts';
 import { rack, threeRegions } from '../../compare/topology.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import { askedAbout, askedAfter, inFile } from '../question.ts';
+import { askedAbout, inFile } from '../question.ts';
 import type { Stage } from '../stage.ts';
 import { recordsIn } from './records-in.ts';
 
@@ -28,9 +28,7 @@ async function crawl({ world, system }: Stage, style: 'serial' | 'mutex' | 'chan
   return { isDone, ms, fetched: fetched.flatMap((urls) => JSON.parse(urls as string) as string[]) };
 }
 
-type Cast = Record<'client' | 'server' | 'reader', SimNode>;
-
-function castOf(stage: Stage): Cast {
+function castOf(stage: Stage): Record<'client' | 'server' | 'reader', SimNode> {
   const [client, reader] = stage.system.clients as [SimNode, SimNode];
   const cast = { client, server: stage.node('server'), reader };
   stage.name(cast);
@@ -42,7 +40,8 @@ function castOf(stage: Stage): Cast {
  *
  * @returns the value in the end.
  */
-async function lateRequest(stage: Stage, { server, client, reader }: Cast): Promise<string> {
+async function lateRequest(stage: Stage): Promise<string> {
+  const { server, client, reader } = castOf(stage);
   stage.delay(client, server, 1_000);
   const first = stage.write(client, 'x', '10');
   await stage.sleep(1);
@@ -157,7 +156,7 @@ export const THREAD_QUESTIONS = askedAbout(crawler, threeRegions, {
   },
 });
 
-export const RPC_QUESTIONS = askedAfter(castOf, atMostOnce, rack, {
+export const RPC_QUESTIONS = askedAbout(atMostOnce, rack, {
   'late-put': {
     question:
       'With best-effort RPC, a client executes Put("x", 10) and then Put("x", 20), and both succeed. The first one was sent twice, and its original arrives last. What is x?',
@@ -175,7 +174,8 @@ export const RPC_QUESTIONS = askedAfter(castOf, atMostOnce, rack, {
     question:
       'With best-effort RPC, the reply to Put("x", 10) gets lost, and the server executes the put a second time. There is no other write of x. Is best effort good enough here?',
     system: bestEffort,
-    async play(stage, { server, client }) {
+    async play(stage) {
+      const { server, client } = castOf(stage);
       const replies = stage.cut({ from: server, to: client });
       const writing = stage.write(client, 'x', '10');
       await stage.sleep(1);
@@ -198,7 +198,8 @@ export const RPC_QUESTIONS = askedAfter(castOf, atMostOnce, rack, {
   'lost-reply': {
     question:
       'The server has appended a record, but its reply gets lost, and the client sends the request again. How many records are there?',
-    async play(stage, { server, client, reader }) {
+    async play(stage) {
+      const { server, client, reader } = castOf(stage);
       const replies = stage.cut({ from: server, to: client });
       const appending = stage.request(client, { op: 'append', key: 'list', value: 'record' });
       await stage.sleep(1);
@@ -215,7 +216,7 @@ export const RPC_QUESTIONS = askedAfter(castOf, atMostOnce, rack, {
   'same-xid': {
     question: 'Two clients each send a put. What if both use the same XID?',
     whatIf: true,
-    async playWithOwnSetUp(stage) {
+    async play(stage) {
       const [one, two] = stage.system.clients as [SimNode, SimNode];
       stage.name({ C1: one, server: stage.system.servers, C2: two });
       await stage.write(one, 'x', '1');
@@ -234,7 +235,8 @@ export const RPC_QUESTIONS = askedAfter(castOf, atMostOnce, rack, {
   'table-size': {
     question:
       'A client has made a hundred requests. How many results does the server keep in case a duplicate arrives?',
-    async play(stage, { server, client }) {
+    async play(stage) {
+      const { server, client } = castOf(stage);
       for (let i = 0; i < 100; i++) await stage.write(client, 'x', String(i));
       const kept = await stage.call(server, 'remembered');
       stage.note(`results in the server’s table: ${kept}`);
@@ -250,8 +252,8 @@ export const RPC_QUESTIONS = askedAfter(castOf, atMostOnce, rack, {
   'when-to-forget': {
     question:
       'The client says that it has the result of Put("x", 10), so the server discards it, and executes Put("x", 20). Then an old copy of the first request arrives. Is x = 10 again?',
-    async play(stage, cast) {
-      const found = await lateRequest(stage, cast);
+    async play(stage) {
+      const found = await lateRequest(stage);
       return found === 'x = 20' ? `no: ${found}` : `yes: ${found}`;
     },
     answer: 'no: x = 20',
@@ -264,7 +266,8 @@ export const RPC_QUESTIONS = askedAfter(castOf, atMostOnce, rack, {
     question:
       'The handler of an append takes a second. The client times out, and retries while the server has no result yet. How many records are there in the end?',
     system: slowServer,
-    async play(stage, { client, reader }) {
+    async play(stage) {
+      const { client, reader } = castOf(stage);
       await stage.request(client, { op: 'append', key: 'list', value: 'record' });
       return recordsIn(stage, reader);
     },
@@ -279,7 +282,8 @@ export const RPC_QUESTIONS = askedAfter(castOf, atMostOnce, rack, {
   'server-restarts': {
     question:
       'The server has appended a record to its disk, and crashes before it could reply. The client asks the restarted server again. How many records are there?',
-    async play(stage, { server, client, reader }) {
+    async play(stage) {
+      const { server, client, reader } = castOf(stage);
       stage.crashAfter(server, 'persist');
       const appending = stage.request(client, { op: 'append', key: 'list', value: 'record' });
       await stage.sleep(100);
@@ -301,7 +305,8 @@ export const RPC_QUESTIONS = askedAfter(castOf, atMostOnce, rack, {
   'table-in-snapshot': {
     question:
       'The reply to an append gets lost. The server replaces its log by a snapshot, and restarts. Then the client sends the append again. How many records are there?',
-    async play(stage, { server, client, reader }) {
+    async play(stage) {
+      const { server, client, reader } = castOf(stage);
       const other = stage.node('client 2');
       const appending = stage.request(client, { op: 'append', key: 'list', value: 'record' });
       await stage.sleep(0.001);

@@ -72,10 +72,8 @@ export class Programmer {
   }
 }
 
-export type People = Record<Name, Programmer>;
-
 /** The people and their files. C has read both files before the server is taken over. */
-export async function begin(stage: Stage): Promise<People> {
+export async function begin(stage: Stage): Promise<Record<Name, Programmer>> {
   const people = { A: new Programmer(stage, 'A'), B: new Programmer(stage, 'B'), C: new Programmer(stage, 'C') };
   await people.A.writes('login.c', 'no passwords');
   await people.B.writes('net.c', 'no remote login');
@@ -85,7 +83,7 @@ export async function begin(stage: Stage): Promise<People> {
 }
 
 /** A adds password protection to login.c, and then B remote login to net.c. */
-export async function change({ A, B }: People): Promise<void> {
+export async function change({ A, B }: Record<Name, Programmer>): Promise<void> {
   await A.writes('login.c', 'passwords');
   await B.writes('net.c', 'remote login');
 }

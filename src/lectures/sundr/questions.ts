@@ -1,12 +1,11 @@
 import { known } from '../../base/assert.ts';
 import { threeRegions } from '../../compare/topology.ts';
-import { askedAfter, inFile, type RuleOff } from '../question.ts';
+import { askedAbout, inFile, type RuleOff } from '../question.ts';
 import type { Stage } from '../stage.ts';
 import {
   begin,
   change,
   modifiedClient,
-  type People,
   Programmer,
   programmers,
   strawman,
@@ -29,14 +28,15 @@ async function bytesOf(stage: Stage, act: () => Promise<unknown>): Promise<numbe
   return stage.world.network.counters.bytes - before;
 }
 
-async function hideUpdate(stage: Stage, people: People): Promise<string> {
+async function hideUpdate(stage: Stage): Promise<string> {
+  const people = await begin(stage);
   await change(people);
   await takeOver(stage, 'hidden-update');
   const found = await people.C.reads('login.c', 'net.c');
   return found.includes('refuses') ? `yes, ${found}` : `no: C gets ${found}`;
 }
 
-export const SUNDR_QUESTIONS = askedAfter(begin, programmers, threeRegions, {
+export const SUNDR_QUESTIONS = askedAbout(programmers, threeRegions, {
   'hidden-change': {
     question:
       'The file system is a log of signed operations. A adds passwords to login.c, then B adds remote login to net.c. The server shows C only B’s change. Does C notice?',
@@ -52,7 +52,8 @@ export const SUNDR_QUESTIONS = askedAfter(begin, programmers, threeRegions, {
     question:
       'The file system is a log of signed operations. A has created login.c, and then B net.c. Can the server tell C that login.c does not exist?',
     system: strawman,
-    async play(stage, { C }) {
+    async play(stage) {
+      const { C } = await begin(stage);
       await takeOver(stage, 'missing-file');
       const found = await C.reads('login.c');
       return found.includes('refuses') ? `no, ${found}` : `yes: C finds ${found}`;
@@ -67,7 +68,8 @@ export const SUNDR_QUESTIONS = askedAfter(begin, programmers, threeRegions, {
     question:
       'The file system is a log of signed operations. Can the server add an entry by which A has put a back door into login.c?',
     system: strawman,
-    async play(stage, { C }) {
+    async play(stage) {
+      const { C } = await begin(stage);
       await takeOver(stage, 'forged-entry');
       const found = await C.reads('login.c');
       return found.includes('refuses') ? `no, ${found}` : `yes: C reads a login.c with ${found}`;
@@ -88,7 +90,8 @@ export const SUNDR_QUESTIONS = askedAfter(begin, programmers, threeRegions, {
       'A adds passwords to login.c, then B adds remote login to net.c. The server shows C the old log for login.c, and the whole log for net.c. What if C did not log its fetches?',
     whatIf: true,
     system: strawman,
-    async play(stage, people) {
+    async play(stage) {
+      const people = await begin(stage);
       await takeOver(stage, 'fork');
       await change(people);
       const login = await people.C.reads('login.c');
@@ -109,7 +112,8 @@ export const SUNDR_QUESTIONS = askedAfter(begin, programmers, threeRegions, {
 
   'others-wait': {
     question: 'B and C each add a file at the same moment, at an honest server. Does A find both files?',
-    async play(_stage, { A, B, C }) {
+    async play(stage) {
+      const { A, B, C } = await begin(stage);
       await Promise.all([B.writes('tcp.c', 'packets'), C.writes('tty.c', 'terminals')]);
       const found = await A.reads('tcp.c', 'tty.c');
       return found === 'packets and terminals' ? 'yes: A finds both files' : `no, ${found}`;
@@ -128,7 +132,7 @@ export const SUNDR_QUESTIONS = askedAfter(begin, programmers, threeRegions, {
   'log-grows': {
     question:
       'In SUNDR with version structures, user A has changed one file forty times. How many bytes are sent for the next change, compared with the fourth?',
-    async playWithOwnSetUp(stage) {
+    async play(stage) {
       const A = new Programmer(stage, 'A');
       const sizes = [];
       for (let i = 0; i <= 40; i++) sizes.push(await bytesOf(stage, () => A.writes('login.c', `change ${i}`)));
@@ -145,7 +149,8 @@ export const SUNDR_QUESTIONS = askedAfter(begin, programmers, threeRegions, {
   'mixed-files': {
     question:
       'A has added passwords to login.c, and the server shows C the newest version structures. Can it still give C the old block of login.c?',
-    async play(stage, people) {
+    async play(stage) {
+      const people = await begin(stage);
       await change(people);
       stage.begin();
       await takeOver(stage, 'mixed-files');
@@ -166,7 +171,7 @@ export const SUNDR_QUESTIONS = askedAfter(begin, programmers, threeRegions, {
   vectors: {
     question:
       'In SUNDR, user A changes a file, B fetches it twice, and A fetches it. Which version vector does each operation get?',
-    async playWithOwnSetUp(stage) {
+    async play(stage) {
       const signed = [];
       for (const [name, op] of [
         ['A', 'write'],
@@ -201,7 +206,8 @@ export const SUNDR_QUESTIONS = askedAfter(begin, programmers, threeRegions, {
   'old-state': {
     question:
       'User C has seen A’s change to login.c. Can a SUNDR server show C the state before that change, unnoticed?',
-    async play(stage, people) {
+    async play(stage) {
+      const people = await begin(stage);
       await change(people);
       stage.begin();
       await people.C.reads('login.c');
@@ -218,7 +224,8 @@ export const SUNDR_QUESTIONS = askedAfter(begin, programmers, threeRegions, {
   'client-restarts': {
     question:
       'C has seen A’s passwords in login.c. Then C’s laptop restarts. Can the server go back to the state before the passwords?',
-    async play(stage, people) {
+    async play(stage) {
+      const people = await begin(stage);
       await change(people);
       stage.begin();
       await people.C.reads('login.c');
@@ -242,7 +249,8 @@ export const SUNDR_QUESTIONS = askedAfter(begin, programmers, threeRegions, {
   join: {
     question:
       'A SUNDR server has forked user C: it has hidden A’s and B’s changes, and C has kept working. Can the server show C the changes now, and cover up the fork?',
-    async play(stage, people) {
+    async play(stage) {
+      const people = await begin(stage);
       await takeOver(stage, 'fork');
       await change(people);
       await people.C.reads('login.c', 'net.c');
@@ -260,7 +268,8 @@ export const SUNDR_QUESTIONS = askedAfter(begin, programmers, threeRegions, {
     question:
       'A SUNDR server hides all new changes of others from user C forever, but answers all of C’s requests. How can C notice?',
     system: withTimestampBox,
-    async play(stage, { C }) {
+    async play(stage) {
+      const { C } = await begin(stage);
       await stage.sleep(10_000);
       await takeOver(stage, 'fork');
       const first = await C.reads('time');
@@ -281,7 +290,8 @@ export const SUNDR_QUESTIONS = askedAfter(begin, programmers, threeRegions, {
     question:
       'Only A may change login.c. C has a modified client, which changes it nevertheless. Does B see the change?',
     system: modifiedClient,
-    async play(_stage, { B, C }) {
+    async play(stage) {
+      const { B, C } = await begin(stage);
       await C.writes('login.c', 'C’s text');
       const found = await B.reads('login.c');
       return found === 'no passwords' ? 'no: B reads A’s text' : `yes: B reads ${found}`;

@@ -1,13 +1,14 @@
 import { twoPhaseCommit, twoPhaseCommitWith } from '../../compare/systems/two-phase-commit.ts';
 import { datacenter } from '../../compare/topology.ts';
 import { ManualTransaction } from '../manual-transaction.ts';
-import { askedAfter, inFile } from '../question.ts';
+import { askedAbout, inFile } from '../question.ts';
 import { audit, BANK, inWords, openAccounts, SETTLED_MS, TRANSFER, untilPrepared } from './cast.ts';
 
-export const CONCURRENCY_CONTROL_QUESTIONS = askedAfter(openAccounts, twoPhaseCommit, datacenter, {
+export const CONCURRENCY_CONTROL_QUESTIONS = askedAbout(twoPhaseCommit, datacenter, {
   'between-gets': {
     question: `${BANK} T1 tries to run entirely between T2’s get(x) and get(y). What does T2 print?`,
-    async play(stage, { one, two }) {
+    async play(stage) {
+      const { one, two } = await openAccounts(stage);
       const t2 = new ManualTransaction(stage, two);
       const x = await t2.read('x');
       const t1 = stage.request(one, ...TRANSFER);
@@ -25,7 +26,8 @@ export const CONCURRENCY_CONTROL_QUESTIONS = askedAfter(openAccounts, twoPhaseCo
 
   'half-told': {
     question: `${BANK} A has committed, but the COMMIT to B is still on its way. T2 reads x and y. What does it print?`,
-    async play(stage, { b, tc, one, two }) {
+    async play(stage) {
+      const { b, tc, one, two } = await openAccounts(stage);
       const t1 = stage.request(one, ...TRANSFER);
       await untilPrepared(stage, b);
       stage.cut({ from: tc, to: b });
@@ -45,7 +47,8 @@ export const CONCURRENCY_CONTROL_QUESTIONS = askedAfter(openAccounts, twoPhaseCo
   'voluntary-abort': {
     question:
       'x is 10. T1 has added 1 to x, and then finds that the account to take it from does not exist. It aborts. What is x?',
-    async play(stage, { one, two }) {
+    async play(stage) {
+      const { one, two } = await openAccounts(stage);
       const t1 = new ManualTransaction(stage, one);
       await t1.write('x', '11');
       if ((await t1.read('no such account')) === null) await t1.abort();
@@ -59,7 +62,8 @@ export const CONCURRENCY_CONTROL_QUESTIONS = askedAfter(openAccounts, twoPhaseCo
 
   deadlock: {
     question: 'T1 has used x and wants y. T2 has used y and wants x. How does it end?',
-    async play(stage, { one, two }) {
+    async play(stage) {
+      const { one, two } = await openAccounts(stage);
       const [t1, t2] = [new ManualTransaction(stage, one), new ManualTransaction(stage, two)];
       await Promise.all([t1.read('x'), t2.read('y')]);
       const gets = Promise.all([t1.read('y'), t2.read('x')]);
@@ -81,7 +85,8 @@ export const CONCURRENCY_CONTROL_QUESTIONS = askedAfter(openAccounts, twoPhaseCo
   forbidden: {
     question:
       'T1 gets x. T2 gets x and puts 2. Then T1 puts 1. The outcome, x = 1, is that of T2 before T1, so it would be right. Does two-phase locking let it happen?',
-    async play(stage, { one, two }) {
+    async play(stage) {
+      const { one, two } = await openAccounts(stage);
       const [t1, t2] = [new ManualTransaction(stage, one), new ManualTransaction(stage, two)];
       await t1.read('x');
       const second = (async () => {
@@ -110,11 +115,15 @@ export const CONCURRENCY_CONTROL_QUESTIONS = askedAfter(openAccounts, twoPhaseCo
   'simple-locking': {
     question:
       'T1 works on y for a long time, and then needs x. T2 only needs x. Simple locking would lock both records before T1 uses any. Does T2 have to wait with two-phase locking, too?',
-    async play(stage, { b, tc, one, two }) {
+    async play(stage) {
+      const { b, tc, one, two } = await openAccounts(stage);
       stage.delay(tc, b, 200);
       const t1 = stage.request(one, { op: 'read', key: 'y' }, { op: 'read', key: 'x' });
       await stage.sleep(50);
-      return Promise.race([stage.read(two, 'x').then(() => true), t1.then(() => false)]);
+      return Promise.race([
+        stage.read(two, 'x').then(() => 'no: T2 uses x before T1 gets there'),
+        t1.then(() => 'yes: T2 waits until T1 has ended'),
+      ]);
     },
     answer: 'no: T2 uses x before T1 gets there',
     rule: 'a transaction acquires locks as needed, at the first use (lecture 11, The Question)',

@@ -1,7 +1,7 @@
 import { guestOnVmFt, vmFt } from '../../compare/systems/vm-ft.ts';
 import { rack } from '../../compare/topology.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import { askedAfter, inFile } from '../question.ts';
+import { askedAbout, inFile } from '../question.ts';
 import { recordsIn } from '../rpc/records-in.ts';
 import type { Stage } from '../stage.ts';
 
@@ -30,12 +30,13 @@ interface Submission {
 
 const lateOrInTime = (submission: Submission | undefined) => (submission?.isLate ? 'late' : 'in time');
 
-export const VM_FT_QUESTIONS = askedAfter(machinesOf, vmFt, rack, {
+export const VM_FT_QUESTIONS = askedAbout(vmFt, rack, {
   midnight: {
     question:
       'Under VMware FT, homework arrives just before the deadline’s timer goes off, and the primary says “in time”. The backup gets the log entry a little later. Then the primary crashes. What does the course staff see?',
     system: submissionServer,
-    async play(stage, { primary, backup, one, two }) {
+    async play(stage) {
+      const { primary, backup, one, two } = machinesOf(stage);
       stage.name({ Alyssa: one, staff: two });
       stage.delay(primary, backup, 20);
       await stage.sleep(MIDNIGHT_MS - 5 - stage.world.nowMs);
@@ -61,7 +62,8 @@ export const VM_FT_QUESTIONS = askedAfter(machinesOf, vmFt, rack, {
     question:
       'The primary crashes before midnight, so its timer never goes off. The backup has ignored its own timer so far. Alyssa hands in her homework after midnight. Is it late?',
     system: submissionServer,
-    async play(stage, { primary, one }) {
+    async play(stage) {
+      const { primary, one } = machinesOf(stage);
       stage.name({ Alyssa: one });
       stage.crash(primary);
       await stage.sleep(MIDNIGHT_MS + LIVE_MS);
@@ -81,7 +83,8 @@ export const VM_FT_QUESTIONS = askedAfter(machinesOf, vmFt, rack, {
     question:
       'The guest gives out a receipt with a random number. Both machines execute the same instructions. Does the backup know the same number?',
     system: submissionServer,
-    async play(stage, { primary, one, two }) {
+    async play(stage) {
+      const { primary, one, two } = machinesOf(stage);
       const told = await stage.call<Submission>(one, 'HandIn', 'Ben');
       stage.crash(primary);
       await stage.sleep(LIVE_MS);
@@ -102,7 +105,8 @@ export const VM_FT_QUESTIONS = askedAfter(machinesOf, vmFt, rack, {
   'output-rule': {
     question:
       'x is 10. A client sets it to 11, but the log entry with its request gets lost, and then the primary crashes. What was the client told, and what does the backup have?',
-    async play(stage, { primary, backup, one, two }) {
+    async play(stage) {
+      const { primary, backup, one, two } = machinesOf(stage);
       await stage.write(one, 'x', '10');
       stage.begin();
       stage.cut({ from: primary, to: backup });
@@ -121,7 +125,8 @@ export const VM_FT_QUESTIONS = askedAfter(machinesOf, vmFt, rack, {
   'second-output': {
     question:
       'The primary has appended a record and crashes just after it has sent the reply, which gets lost. The backup has the record, too, and discarded its reply. The client asks again. How many records are there?',
-    async play(stage, { primary, one, two }) {
+    async play(stage) {
+      const { primary, one, two } = machinesOf(stage);
       stage.cut({ from: primary, to: one });
       const appending = stage.request(one, { op: 'append', key: 'list', value: 'record' });
       await stage.sleep(5);
@@ -139,7 +144,8 @@ export const VM_FT_QUESTIONS = askedAfter(machinesOf, vmFt, rack, {
 
   alone: {
     question: 'The primary waits for the backup before every output. What if the backup crashes?',
-    async play(stage, { backup, one }) {
+    async play(stage) {
+      const { backup, one } = machinesOf(stage);
       stage.crash(backup);
       const isServed = await stage.endsWithin(5_000, stage.write(one, 'x', '1'));
       return isServed ? 'the primary goes on alone' : 'the service hangs';
@@ -158,7 +164,8 @@ export const VM_FT_QUESTIONS = askedAfter(machinesOf, vmFt, rack, {
   'split-brain': {
     question:
       'Primary and backup are both alive, but cannot talk to each other, so that each believes that the other is dead. One client reaches only the first, another one only the second. Who is served?',
-    async play(stage, { primary, backup, one, two }) {
+    async play(stage) {
+      const { primary, backup, one, two } = machinesOf(stage);
       stage.isolate(primary, [backup, two]);
       stage.isolate(backup, [one]);
       const served = await Promise.all(
@@ -177,7 +184,8 @@ export const VM_FT_QUESTIONS = askedAfter(machinesOf, vmFt, rack, {
   'new-backup': {
     question:
       'A client writes x. The primary crashes, the backup goes live, and the first machine comes back as the new backup. Then the second machine crashes. Can the client still read x?',
-    async play(stage, { primary: first, backup: second, one }) {
+    async play(stage) {
+      const { primary: first, backup: second, one } = machinesOf(stage);
       await stage.write(one, 'x', '1');
       stage.begin({ first, second });
       stage.crash(first);
@@ -200,7 +208,8 @@ export const VM_FT_QUESTIONS = askedAfter(machinesOf, vmFt, rack, {
   'waits-again': {
     question:
       'The primary has served alone, without waiting for anybody. Now it has a new backup, whose acknowledgements take 50 ms. Does a reply wait for them?',
-    async play(stage, { primary, backup, one }) {
+    async play(stage) {
+      const { primary, backup, one } = machinesOf(stage);
       stage.crash(backup);
       await stage.sleep(LIVE_MS);
       stage.restart(backup);
