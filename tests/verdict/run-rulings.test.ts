@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { known } from '../../src/base/assert.ts';
 import { noDataRace, noUncaughtError } from '../../src/contract/all-labs.ts';
 import { atomicOutput, cleanAfterStraggler, cleanOutput } from '../../src/contract/mapreduce.ts';
 import { electionSafety } from '../../src/contract/raft.ts';
@@ -53,6 +54,16 @@ describe('a failure under a fault that the course never has', () => {
     });
     expect(outcomeOf(run)).toBe(outcome);
     expect(run.findings?.map(({ reason }) => reason)).toEqual(outcome === EXCUSED ? ['advice'] : undefined);
+  });
+
+  it('is a warning about the waived rule if the seed passes without that fault only because of a waiver', async () => {
+    const waived = {
+      ...known(ended('failed', naming(electionSafety)).failure, 'failure'),
+      reason: 'waived',
+      key: 'k',
+    } as const;
+    const run = await judgeRun(OURS, ended('failed', {}, SLOW_CLOCK), async () => ({ ...PASSED, findings: [waived] }));
+    expect([outcomeOf(run), run.findings]).toMatchObject([EXCUSED, [{ reason: 'waived', rule: electionSafety.id }]]);
   });
 
   it('stays a warning in the search if the repeat runs out of events, since such a run never counts', async () => {
