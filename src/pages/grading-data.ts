@@ -16,6 +16,10 @@ export interface ClassOverview {
   students: readonly string[];
   /** Number of submissions of which runs are still to come. */
   unfinished: number;
+  /** True if nobody is grading into the folder. */
+  hasStopped: boolean;
+  /** True if the folder has only a share of the runs. */
+  isShard: boolean;
   median: number | null;
   /** The things that a person has to look at, the most urgent first. */
   concerns: readonly { key: string; what: string; why: string }[];
@@ -26,12 +30,17 @@ export interface StudentView {
   key: string;
   /** Id and name. */
   label: string;
-  status: 'graded' | 'incomplete' | 'missing' | 'waiting';
+  group?: string;
+  /** `unfinished`: runs are still to come, but grading has stopped. */
+  status: 'graded' | 'incomplete' | 'not handed in' | 'waiting' | 'unfinished';
+  /** True if the student has handed in nothing, even if the staff have given a score. */
+  isAbsent: boolean;
+  isAdjusted: boolean;
   score: number | null;
   points: number;
   /** The part of the score that is a bonus; absent if there is none. */
   bonus?: number;
-  /** Lateness, and the reason why the code was not read or built. */
+  /** Lateness, the reason why the code was not read or built, adjustments, and the waivers that have helped. */
   notes: readonly string[];
   /** For each test that has failed, its first run that did. An unconfirmed one waits for its repeat. */
   failures: readonly { test: string; seed: string; message: string; isConfirmed: boolean }[];

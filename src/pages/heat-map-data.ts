@@ -22,12 +22,17 @@ export interface HeatMapRow {
   id: string;
   /** The student's name; may be empty. */
   name: string;
+  group?: string;
   /** Address of the submission's page. */
   href: string;
   status: 'graded' | 'incomplete' | 'missing';
   score: number | null;
   /** Present if the score includes a bonus: the two apart, as `27 + 6 bonus`. */
   scoreText?: string;
+  /** The staff's decisions in words; absent without any. */
+  adjustments?: readonly string[];
+  /** Present if the student has handed in nothing. Such a row has no cells. */
+  isAbsent?: true;
   /** One {@link CellCode} per test. */
   cells: string;
   /** Column → reason, for tests that did not pass. */

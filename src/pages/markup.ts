@@ -29,6 +29,16 @@ export function html(parts: TemplateStringsArray, ...values: readonly Content[])
   return Markup.of(parts, values);
 }
 
+/** A sentence of the terminal for a page. What stands between backticks becomes code. */
+export function withCode(text: string): Markup {
+  return html`${text.split(/`([^`]+)`/).map((piece, place) => (place % 2 === 0 ? piece : html`<code>${piece}</code>`))}`;
+}
+
+/** Items with commas between them. */
+export function withCommas(items: readonly Markup[]): Markup {
+  return html`${items.map((item, place) => (place === 0 ? item : html`, ${item}`))}`;
+}
+
 const ENTITIES: Readonly<Record<string, string>> = {
   '&': '&amp;',
   '<': '&lt;',

@@ -1,8 +1,8 @@
 import { compareRanks } from '../../base/compare-ranks.ts';
 import { groupBy, groupsOf } from '../../base/group-by.ts';
 import { showNumber } from '../../base/show-number.ts';
-import type { TestReport } from '../../report/document.ts';
-import { type Account, accountOf, STUB } from '../../report/losses.ts';
+import type { FailureReport, TestReport } from '../../report/document.ts';
+import { type Account, accountOf, pointsText, STUB } from '../../report/losses.ts';
 import { groupByError } from '../../report/same-error.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import {
@@ -15,7 +15,8 @@ import {
 } from '../../verdict/points.ts';
 import { covers, overriderOf, targetIdOf, WHOLE } from '../record/adjustment-targets.ts';
 import type { Adjustment } from '../record/journal-record.ts';
-import { type AppliedAdjustment, runsIn, type SubmissionGrade, type TestGrade } from './class-document.ts';
+import { type AppliedAdjustment, isAbsent, runsIn, type SubmissionGrade, type TestGrade } from './class-document.ts';
+import { waiverLine, waiversOf } from './waivers.ts';
 
 type Points = Pick<SubmissionGrade, 'tests' | 'parts' | 'earned' | 'adjustments'>;
 
@@ -76,8 +77,19 @@ export function isReviewed({ adjustments = [] }: Pick<Points, 'adjustments'>): b
   return adjustments.some(({ target, change, asked = change }) => (target ? target.id === WHOLE : asked === 0));
 }
 
-/** A student's adjustments in words, one line each. */
-export function adjustmentLines({ adjustments = [] }: Pick<Points, 'adjustments'>): string[] {
+/** A student's adjustments in words, one line each. The outdated ones come last. */
+export function adjustmentLines(grade: Pick<SubmissionGrade, 'adjustments' | 'outdatedAdjustments'>): string[] {
+  return [...appliedLines(grade), ...outdatedLines(grade)];
+}
+
+function outdatedLines({ outdatedAdjustments = [] }: Pick<SubmissionGrade, 'outdatedAdjustments'>): string[] {
+  return outdatedAdjustments.map(({ target, points, reason }) => {
+    const decision = decisionOf({ ...(target && { target: { ...target, earned: points } }), change: points, reason });
+    return `the staff ${decision}, and must review that again: ${reason}`;
+  });
+}
+
+function appliedLines({ adjustments = [] }: Pick<Points, 'adjustments'>): string[] {
   return adjustments.map((adjustment) => {
     const outer = overriderOf(adjustment, adjustments)?.target;
     const limit = outer === undefined ? '' : `, but their points for ${shownTarget(outer)} count instead`;
@@ -89,10 +101,11 @@ function shownTarget({ id }: { id: string }): string {
   return id === WHOLE ? 'the score' : id;
 }
 
-function decisionOf({ target, change }: AppliedAdjustment): string {
+function decisionOf({ target, change, asked = change }: AppliedAdjustment): string {
   if (target !== undefined) return `set ${shownTarget(target)} to ${target.earned} of ${target.points}`;
-  if (change === 0) return 'left the score unchanged';
-  return `${change > 0 ? 'added' : 'deducted'} ${Math.abs(change)} ${Math.abs(change) === 1 ? 'point' : 'points'}`;
+  if (asked === 0) return 'left the score unchanged';
+  const decision = `${asked > 0 ? 'added' : 'deducted'} ${pointsText(Math.abs(asked))}`;
+  return asked === change ? decision : `${decision}, but a score does not fall below 0`;
 }
 
 /** A test that has not passed, whatever points the staff have given it. */
@@ -103,9 +116,12 @@ interface LostTest extends Account {
   run: TestReport | undefined;
 }
 
+/** Why a test has not passed. `unrun`: grading has not come to it. */
+type TestLossKind = 'error' | 'stub' | 'unbuilt' | 'undecided' | 'unrun' | 'absent';
+
 /** One line of the calculation that leads from a submission's maximum to its score. */
 export interface Loss {
-  kind: 'error' | 'stub' | 'unbuilt' | 'undecided' | 'part' | 'adjustment' | 'waiver' | 'late';
+  kind: TestLossKind | 'part' | 'adjustment' | 'outdated' | 'waiver' | 'late';
   /** Negative for a gain. */
   points: number;
   headline: string;
@@ -114,9 +130,9 @@ export interface Loss {
 
 /** The losses of a submission, for all views. They add up to its maximum less its score, or less `earned` while it has none. */
 export function lossesOf(grade: SubmissionGrade): Loss[] {
-  const { adjustments = [], waived = [], late, earned, score } = grade;
+  const { adjustments = [], late, earned, score } = grade;
   const line = (kind: Loss['kind'], points: number, headline: string): Loss => ({ kind, points, headline, tests: [] });
-  const reasons = adjustmentLines(grade);
+  const reasons = appliedLines(grade);
   return [
     ...lossesOfTests(grade).sort((a, b) => b.points - a.points),
     ...grade.parts.flatMap(({ id, points }) => {
@@ -129,14 +145,16 @@ export function lossesOf(grade: SubmissionGrade): Loss[] {
       ].filter((each) => each.points !== 0);
     }),
     ...adjustments.map(({ change }, place) => line('adjustment', 0 - change, reasons[place] ?? '')),
-    ...waived.map((rule) => line('waiver', 0, `your course has made the rule ${rule} a warning`)),
+    ...outdatedLines(grade).map((headline) => line('outdated', 0, headline)),
+    ...waiversOf(grade).map((waiver) => line('waiver', 0, waiverLine(waiver))),
     ...(late?.lateByMs ? [line('late', sumPoints([earned, -(score ?? earned)]), late.explanation)] : []),
   ];
 }
 
 /** `−2`, `+0.5` or `0`. While there is no score, neither a test without a verdict nor a late penalty has a known cost. */
 export function changeText({ kind, points }: Pick<Loss, 'kind' | 'points'>, grade: SubmissionGrade): string {
-  if (kind === 'undecided' && grade.status !== 'graded') return '?';
+  if (kind === 'outdated') return '?';
+  if (['undecided', 'unrun', 'absent'].includes(kind) && grade.status !== 'graded') return '?';
   if (kind === 'late' && grade.score === null && grade.late?.factor !== 1) return '?';
   return `${points > 0 ? '−' : points < 0 ? '+' : ''}${showNumber(Math.abs(points), 2)}`;
 }
@@ -163,6 +181,16 @@ function byUse(a: TestReport | undefined, b: TestReport | undefined): number {
   return compareRanks(rankOf(a), rankOf(b));
 }
 
+function kindOfFailure({ isStub }: TestGrade, { kind }: FailureReport): TestLossKind {
+  if (kind === 'build') return 'unbuilt';
+  return isStub ? 'stub' : 'error';
+}
+
+function kindWithoutVerdict(grade: SubmissionGrade, runs: readonly TestReport[]): TestLossKind {
+  if (isAbsent(grade)) return 'absent';
+  return runs.every(({ status }) => status === 'skipped') ? 'unrun' : 'undecided';
+}
+
 function lossesOfTests(grade: SubmissionGrade): Loss[] {
   const runsOf = groupBy(runsIn(grade), ({ id }) => id);
   const lost = grade.tests.flatMap((test) => {
@@ -172,12 +200,13 @@ function lossesOfTests(grade: SubmissionGrade): Loss[] {
     const lack = sumPoints([roundPoints(test.points), -earnedByRuns(test, grade)]);
     if (lack === 0 && !isOpen && (run === undefined || test.points > 0)) return [];
     const failure = isOpen ? undefined : run?.failure;
-    const kind: Loss['kind'] =
-      failure?.kind === 'build' ? 'unbuilt' : !failure ? 'undecided' : test.isStub ? 'stub' : 'error';
+    const kind = failure ? kindOfFailure(test, failure) : kindWithoutVerdict(grade, runs);
     const headlines = {
       stub: grade.untouched ?? STUB.headline,
       unbuilt: 'the code does not build',
       undecided: 'no verdict',
+      unrun: 'not run',
+      absent: 'not handed in',
       error: '',
     };
     const account =

@@ -56,7 +56,7 @@ function columnsOf(document: ClassDocument): Record<string, CellOf> {
       course_earned: ifGraded(({ report }) => earnedIn(report, 'course')),
       extra_earned: ifGraded(({ report }) => earnedIn(report, 'extra')),
     }),
-    ...(submissions.some(({ adjustments }) => adjustments) && {
+    ...(submissions.some((grade) => adjustmentLines(grade).length > 0) && {
       adjusted_by: ifGraded(({ earned, report }) => roundPoints(earned - report.summary.earned)),
       adjustments: (grade) => adjustmentLines(grade).join('; '),
     }),

@@ -45,6 +45,13 @@ const adjustment = z.object({
   reason: text,
 });
 
+const outdatedAdjustment = z.object({
+  target: z.object({ id: text, points: number }).exactOptional().describe('Absent for points added to the score.'),
+  points: number.describe('As in the staff’s table.'),
+  reason: text,
+  isOfGroup: z.literal(true).exactOptional(),
+});
+
 const submission = z.object({
   id: text
     .min(1)
@@ -55,6 +62,12 @@ const submission = z.object({
     .enum(['graded', 'incomplete', 'missing'])
     .describe(
       '`incomplete`: some run has no verdict or the submission needs review, so points are neither given nor taken until the staff has looked.',
+    ),
+  isAbsent: z
+    .literal(true)
+    .exactOptional()
+    .describe(
+      'Present if nothing was handed in, but an adjustment has given the student another status than `missing`.',
     ),
   problem: text.nullable().describe('The reason, in words, for which the submission could not be read or built.'),
   question: text.exactOptional().describe('Something that the staff must review before there is a score.'),
@@ -72,6 +85,10 @@ const submission = z.object({
   points: number,
   earned: number.describe('With the adjustments, and before lateness.'),
   adjustments: z.array(adjustment).exactOptional().describe('The staff’s decisions. `report` is without them.'),
+  outdatedAdjustments: z
+    .array(outdatedAdjustment)
+    .exactOptional()
+    .describe('The decisions that the staff must confirm or withdraw before there is a score.'),
   waived: z.array(text).exactOptional().describe('The ids of the rules that the staff have made warnings.'),
   editedTests: z
     .array(text)
@@ -157,7 +174,14 @@ export type LateDecision = NonNullable<SubmissionGrade['late']>;
 
 export type AppliedAdjustment = z.infer<typeof adjustment>;
 
+export type OutdatedAdjustment = z.infer<typeof outdatedAdjustment>;
+
 export type ClassSummary = ClassDocument['summary'];
+
+/** True if the student has handed in nothing, even if the staff have given a score. */
+export function isAbsent(grade: Pick<SubmissionGrade, 'status' | 'isAbsent'>): boolean {
+  return grade.status === 'missing' || grade.isAbsent === true;
+}
 
 /** The runs of all tests of a submission. */
 export function runsIn({ report }: Pick<SubmissionGrade, 'report'>): TestReport[] {

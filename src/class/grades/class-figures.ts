@@ -1,5 +1,10 @@
 import { isSetByStaff } from './adjusted-points.ts';
-import type { ClassDocument, ClassSummary } from './class-document.ts';
+import { type ClassDocument, type ClassSummary, isAbsent } from './class-document.ts';
+
+/** The word for what `summary.submissions` counts. That includes the students who have handed in nothing. */
+export function countedNoun({ submissions }: ClassDocument): string {
+  return `${submissions.some(isAbsent) ? 'student' : 'submission'}${submissions.length === 1 ? '' : 's'}`;
+}
 
 /** True if the class has at least as many scores as the histogram has bars. Fewer scores are easier to read as a list. */
 export function hasHistogram({ graded, histogram }: ClassSummary): boolean {

@@ -1,13 +1,16 @@
 import type { ChalkInstance } from 'chalk';
+import { listIds } from '../../base/first-names.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { shortMark } from '../../report/mark.ts';
 import { portsName } from '../../report/verdicts.ts';
+import { adjustmentLines } from './adjusted-points.ts';
 import { bonusOf, markOfGrade, markOfPart } from './bonus.ts';
-import type { ClassDocument, ClassSummary, SubmissionGrade } from './class-document.ts';
-import { countedTests, hasHistogram } from './class-figures.ts';
+import { type ClassDocument, type ClassSummary, isAbsent, type SubmissionGrade } from './class-document.ts';
+import { countedNoun, countedTests, hasHistogram } from './class-figures.ts';
 import { HOW_TO_ADJUST, isUnfinished, needsReview, openReviews } from './open-reviews.ts';
 import { shownTitle } from './shown-title.ts';
 import { withBriefProblem } from './submission-grade.ts';
+import { classWaivers } from './waivers.ts';
 
 const HARDEST_TOLD = 5;
 const BAR_CHARS = 40;
@@ -40,7 +43,7 @@ function submissionLine(grade: SubmissionGrade, width: number, paint: ChalkInsta
   if (status === 'missing') return `  ${name}  ${paint.dim(shownLine(problem ?? 'nothing was submitted'))}`;
   const colour = mark === undefined ? paint.yellow : mark.earned >= mark.points ? paint.green : paint.red;
   const total = mark === undefined ? 'incomplete' : shortMark(mark);
-  const byPart = (grade.question === undefined ? parts : [])
+  const byPart = (grade.question === undefined && !isAbsent(grade) ? parts : [])
     .map((part) => `${part.id} ${shortMark(markOfPart(grade, part), '/')}`)
     .join('  ');
   const lateness = late === null || late.factor === 1 ? '' : `  late: ${earned} × ${late.factor}`;
@@ -50,13 +53,13 @@ function submissionLine(grade: SubmissionGrade, width: number, paint: ChalkInsta
       ? ''
       : `  ${cut(problem, grade.question === undefined ? PROBLEM_CHARS : REVIEW_ITEM_CHARS)}`;
   const others = leftOut.length === 0 ? '' : `  not graded: ${cut(leftOut.join(', '), PROBLEM_CHARS)}`;
-  return `  ${name}  ${colour(total.padEnd(14))} ${paint.dim(byPart + talliesOf(grade))}${grade.adjustments ? '  adjusted' : ''}${lateness}${paint.dim(reason + others)}`.trimEnd();
+  return `  ${name}  ${colour(total.padEnd(14))} ${paint.dim(byPart + talliesOf(grade))}${adjustmentLines(grade).length > 0 ? '  adjusted' : ''}${lateness}${paint.dim(reason + others)}`.trimEnd();
 }
 
 /** The numbers of the ports and of the stricter tests that pass. */
-function talliesOf({ status, report }: SubmissionGrade): string {
-  const { verdicts } = report.summary;
-  if (verdicts === undefined || status !== 'graded') return '';
+function talliesOf(grade: SubmissionGrade): string {
+  const { verdicts } = grade.report.summary;
+  if (verdicts === undefined || grade.status !== 'graded' || isAbsent(grade)) return '';
   const { course, extra, scenarios, furtherFailures } = verdicts;
   return [
     course.tests > 0 && `  course ${course.passed}/${course.tests}`,
@@ -72,7 +75,7 @@ function summaryLines(document: ClassDocument, points: number, paint: ChalkInsta
   const { summary } = document;
   const { submissions, graded, incomplete, missing, mean, median, histogram } = summary;
   const counts = [
-    `${submissions} ${missing > 0 ? 'student' : 'submission'}${submissions === 1 ? '' : 's'}`,
+    `${submissions} ${countedNoun(document)}`,
     `${graded} graded`,
     ...(incomplete > 0 ? [`${incomplete} incomplete`] : []),
     ...(missing > 0 ? [`${missing} missing`] : []),
@@ -92,8 +95,19 @@ function summaryLines(document: ClassDocument, points: number, paint: ChalkInsta
       ({ id, passed, of, title }) =>
         `  ${String(passed).padStart(String(of).length)} of ${of}  ${id}${shownTitle(id, title) && `  ${paint.dim(title)}`}`,
     ),
+    ...waiverLines(document),
     ...reviewLines(document, paint),
   ];
+}
+
+function waiverLines(document: ClassDocument): string[] {
+  const lines = classWaivers(document).map(({ rule, students }) => {
+    const who = students.length === 0 ? 'nobody' : listIds(students);
+    return `  ${rule}: ${cut(who, REVIEW_ITEM_CHARS)}`;
+  });
+  return lines.length === 0
+    ? []
+    : ['', 'waived rules, with the students who break one in a test that passes', ...lines];
 }
 
 /** The row of a submission has the other kinds of review. */

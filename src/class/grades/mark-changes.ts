@@ -109,6 +109,7 @@ const CAUSES: Readonly<Record<string, (mark: Mark) => unknown>> = {
   'a different late policy': ({ spec }) => spec.latePolicy,
   'other points': ({ spec }) => spec.parts.map(({ tests }) => tests.map(({ id, points }) => [id, points])),
   'another rule': ({ spec }) => spec.rule,
+  'different waivers': ({ spec }) => spec.waive,
 };
 
 function reasonsFor(old: Mark, now: Mark): string[] {
@@ -121,7 +122,7 @@ function reasonsFor(old: Mark, now: Mark): string[] {
   const otherwise = old.grade.question === undefined ? 'different test results' : 'no longer needs review';
   const hasOtherCost = (late?.factor ?? 1) !== (old.grade.late?.factor ?? 1) || daysOf(old) !== daysOf(now);
   return [
-    causes.join(', ') || (question === undefined ? otherwise : 'a question'),
+    causes.join(', ') || (question === undefined ? otherwise : 'needs review'),
     points !== old.grade.points && `out of ${points} points instead of ${old.grade.points}`,
     ...firstNames(tests.map(({ id, before, after }) => `${id}: ${before} → ${after}`)),
     ...(adjustments?.removed ?? []).map((line) => `no longer: ${line}`),

@@ -1,5 +1,6 @@
 import { listIds } from '../../base/first-names.ts';
 import { shellWord } from '../../base/shell-word.ts';
+import { shownLine } from '../../base/shown-text.ts';
 import { WHOLE } from '../record/adjustment-targets.ts';
 import { isReviewed, openTests, unadjustedTests } from './adjusted-points.ts';
 import { type ClassDocument, runsIn, type SubmissionGrade } from './class-document.ts';
@@ -15,6 +16,8 @@ export interface Review {
 
 export const HOW_TO_ADJUST =
   'To adjust points, save a table with the columns id, test, points and reason, and run `labs grade --out RUN --adjustments FILE`.';
+
+const REASON_CHARS_MAX = 60;
 
 const ACCEPT = 'if it is harmless, end this review with an adjustment of 0 points, and leave the column “test” empty';
 
@@ -45,6 +48,8 @@ function incomplete(grade: SubmissionGrade): Review {
   const { id, question, problem } = grade;
   const open = openTests(grade);
   const [first] = open;
+  if (grade.outdatedAdjustments !== undefined)
+    return { id, what: 'incomplete', why: question ?? '', remedy: howToRenew(grade) };
   if (question !== undefined || first === undefined) {
     const hasNotRun = runsIn(grade).every(({ status, failure }) => status === 'skipped' || failure?.kind === 'build');
     const remedy = hasNotRun
@@ -58,6 +63,18 @@ function incomplete(grade: SubmissionGrade): Review {
     why: [`no verdict in ${listIds(open)}`, problem].filter(Boolean).join('; '),
     remedy: `see \`labs verify RUN --student ${shellWord(id)}\`; then remove the cause, or adjust ${open.length > 1 ? 'each test or its part: for ' : ''}${first.id}${open.length > 1 ? ',' : ':'} ${first.points} grants it, and 0 upholds the failure`,
   };
+}
+
+/** Names each row that the staff must pass again, because a student's other rows may still hold. */
+function howToRenew({ outdatedAdjustments = [], tests, parts }: SubmissionGrade): string {
+  const graded = [WHOLE, ...[...tests, ...parts].map(({ id }) => id)];
+  const steps = outdatedAdjustments.map(({ target, reason, isOfGroup }) => {
+    const row = `the ${isOfGroup ? 'group’s ' : ''}row “${shownLine(reason, REASON_CHARS_MAX)}”`;
+    return target && !graded.includes(target.id)
+      ? `withdraw ${row} with empty points`
+      : `confirm ${row} with a new reason, or withdraw it with empty points`;
+  });
+  return `in --adjustments, ${steps.join('; ')}`;
 }
 
 /** True while some run of a submission is still to come. In a run that has ended, only a missing shard leaves such runs. */

@@ -12,7 +12,8 @@ export function hasWithheldTests({ tests }: Pick<SubmissionGrade, 'tests'>): boo
 /** A grade without the withheld tests, and without all that would give them away: the score, and the sums and adjustments that include them. */
 export function studentView(grade: SubmissionGrade): SubmissionGrade {
   if (!hasWithheldTests(grade)) return grade;
-  const { adjustments: all = [], publicQuestion, question: _, untouched: __, bonus: ___, measures, ...rest } = grade;
+  const { adjustments: all = [], outdatedAdjustments = [], publicQuestion, measures, ...others } = grade;
+  const { question: _, untouched: __, bonus: ___, ...rest } = others;
   const tests = grade.tests.filter(({ isWithheld }) => !isWithheld);
   const isShown = (id: string): boolean => tests.some((test) => test.id === id);
   const sumsOf = (some: readonly { points: number; earned: number; isOptional?: true }[]) => ({
@@ -21,6 +22,8 @@ export function studentView(grade: SubmissionGrade): SubmissionGrade {
   });
   const isPublic = (id: string): boolean => !grade.tests.some((test) => test.isWithheld && covers(id, test.id));
   const adjustments = all.filter(({ target }) => target !== undefined && isPublic(target.id));
+  // An adjustment of a public test is outdated only by that test, or by other code.
+  const outdated = outdatedAdjustments.filter(({ target }) => target !== undefined && isPublic(target.id));
   const report = keepTests(grade.report, isShown);
   const parts = grade.parts
     .filter(({ id }) => tests.some((test) => partOf(test.id) === id))
@@ -37,6 +40,7 @@ export function studentView(grade: SubmissionGrade): SubmissionGrade {
       problem: [publicQuestion, buildError].filter(Boolean).join('\n\n') || null,
     }),
     ...(adjustments.length > 0 && { adjustments }),
+    ...(outdated.length > 0 && { outdatedAdjustments: outdated }),
     ...sumsOf(parts),
     tests,
     parts,

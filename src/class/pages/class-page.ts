@@ -1,28 +1,24 @@
 import { groupBy, groupsOf } from '../../base/group-by.ts';
 import { showNumber } from '../../base/show-number.ts';
 import { shownLine, shownText } from '../../base/shown-text.ts';
-import type { CellCode, HeatMapData, HeatMapRow } from '../../pages/heat-map-data.ts';
-import { html, type Markup } from '../../pages/markup.ts';
+import { html, type Markup, withCode, withCommas } from '../../pages/markup.ts';
 import { renderPage } from '../../pages/render-page.ts';
-import type { TestReport } from '../../report/document.ts';
 import { brokenRule } from '../../report/losses.ts';
 import { machineNote } from '../../report/machine-note.ts';
-import { scoreText } from '../../report/mark.ts';
-import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import { sumPoints } from '../../verdict/points.ts';
-import { adjustmentLines, changeText, isReviewed, isSetByStaff, lossesOf } from '../grades/adjusted-points.ts';
+import { adjustmentLines, changeText, isReviewed, lossesOf } from '../grades/adjusted-points.ts';
 import { bonusOf } from '../grades/bonus.ts';
-import type { ClassDocument, ClassSummary, SubmissionGrade, TestGrade } from '../grades/class-document.ts';
-import { countedTests, hasHistogram } from '../grades/class-figures.ts';
+import { type ClassDocument, type ClassSummary, isAbsent } from '../grades/class-document.ts';
+import { countedNoun, countedTests, hasHistogram } from '../grades/class-figures.ts';
 import { classWarnings } from '../grades/class-warnings.ts';
 import { HOW_TO_ADJUST, isUnfinished, needsReview, openReviews, type Review } from '../grades/open-reviews.ts';
 import { secondLooks } from '../grades/second-looks.ts';
 import { shownTitle } from '../grades/shown-title.ts';
+import { classWaivers } from '../grades/waivers.ts';
 import { shownPerson } from '../people/keys.ts';
-import { testAnchor } from './anchors.ts';
+import { heatMap } from './heat-map.ts';
 import { rankingTables } from './ranking-tables.ts';
 import { fact, runFacts } from './run-facts.ts';
-import { runsOf } from './test-runs.ts';
 import { unreadValues } from './unread-values.ts';
 
 const HISTOGRAM_WIDTH = 720;
@@ -40,15 +36,17 @@ const HISTOGRAM_LEFT = 22;
 export function classPage(document: ClassDocument, hrefs: ReadonlyMap<string, string>): string {
   const { run, summary } = document;
   const machine = machineNote(...document.submissions.map(({ report }) => report));
-  const waived = [...new Set(document.submissions.flatMap((grade) => grade.waived ?? []))].join(', ');
+  const waived = classWaivers(document)
+    .map(({ rule }) => rule)
+    .join(', ');
   const link = linkTo(document, hrefs);
   const body = html`<header>
 <h1>${run.course}</h1>
 ${tiles(document)}
-${runFacts(run, document.submissions, waived ? [fact('Waived rules', waived)] : [])}${machine === undefined ? undefined : html`<p>${machine}</p>`}${classWarnings(document).map((warning) => html`<p><b>Warning:</b> ${warning}</p>`)}
+${runFacts(run, document.submissions, waived ? [fact('Waived rules', waived)] : [])}${machine === undefined ? undefined : html`<p>${machine}</p>`}${classWarnings(document).map((warning) => html`<p><b>Warning:</b> ${withCode(warning)}</p>`)}
 </header>
 <main>
-${needsALook(document, link)}${secondLookSection(document, link)}${adjustmentsSection(document, link)}
+${needsALook(document, link)}${secondLookSection(document, link)}${adjustmentsSection(document, link)}${waiversSection(document, link)}
 ${hasHistogram(summary) ? histogram(summary) : undefined}
 <section aria-labelledby="map">
 <h2 id="map">Tests × submissions</h2>
@@ -71,16 +69,17 @@ function tiles(document: ClassDocument): Markup {
   const bonus = document.submissions.some((grade) => bonusOf(grade) > 0) ? ' (bonus included)' : '';
   const score = (value: number | null) => (value === null ? '–' : showNumber(value, 2));
   const all: readonly (readonly [string, string])[] = [
-    ['submissions', showNumber(submissions)],
+    [countedNoun(document), showNumber(submissions)],
     ['graded', showNumber(graded)],
     ['incomplete', showNumber(incomplete)],
-    ['missing', showNumber(missing)],
+    [
+      document.submissions.some((grade) => grade.isAbsent) ? 'not handed in, no score' : 'not handed in',
+      showNumber(missing),
+    ],
     [`mean of ${showNumber(points, 2)}${bonus}`, score(mean)],
     [`median${bonus}`, score(median)],
   ];
-  return html`<ul class="tiles">${all.map(
-    ([name, value]) => html`<li class="${name.split(' ')[0]}"><b>${value}</b> ${name}</li>`,
-  )}</ul>`;
+  return html`<ul class="tiles">${all.map(([name, value]) => html`<li><b>${value}</b> ${name}</li>`)}</ul>`;
 }
 
 /**
@@ -183,10 +182,10 @@ function brokenRules(document: ClassDocument, link: Link): Markup | undefined {
   if (rules.length === 0) return undefined;
   const rows = rules.map(({ rule, points, students }) => {
     const names = students.map(
-      ([grade, own]) => html`${link(grade.id)} (${changeText({ kind: 'error', points: totalOf(own) }, grade)}) `,
+      ([grade, own]) => html`${link(grade.id)} (${changeText({ kind: 'error', points: totalOf(own) }, grade)})`,
     );
     return html`
-<tr><th scope="row"><b>${rule.name}</b>: ${rule.statement} <span class="id">${rule.id}</span></th><td>${students.length}</td><td>${names}</td><td>${showNumber(points, 2)}</td></tr>`;
+<tr><th scope="row"><b>${rule.name}</b>: ${rule.statement} <span class="id">${rule.id}</span></th><td>${students.length}</td><td class="who">${withCommas(names)}</td><td>${showNumber(points, 2)}</td></tr>`;
   });
   return html`<section aria-labelledby="rules">
 <h2 id="rules">Broken rules</h2>
@@ -196,71 +195,6 @@ function brokenRules(document: ClassDocument, link: Link): Markup | undefined {
 </tbody></table></div>
 <p>To make a rule a warning for everybody, add its id to <code>waive</code> in the config, and run <code>labs regrade RUN --recount</code>. A test that cannot continue after that rule still fails.</p>
 </section>`;
-}
-
-/** Longest reason in the map, in UTF-16 units. The submission's page has the whole text. */
-const NOTE_MAX = 120;
-
-/** Any other failure is an F. */
-const CODE_OF_FAILURE: Partial<Record<TestReport['status'], CellCode>> = {
-  timeout: 'T',
-  livelock: 'L',
-  crashed: 'C',
-  oom: 'M',
-  'build-error': 'B',
-};
-
-/**
- * The data for the map of tests × submissions, with one character per cell. A map of 200 × 150 is 30 kB, without the
- * reasons.
- */
-export function heatMap(document: ClassDocument, hrefs: ReadonlyMap<string, string>): HeatMapData {
-  const { submissions, summary } = document;
-  const titles = new Map(submissions.flatMap(({ tests }) => tests.map(({ id, title }) => [id, title] as const)));
-  const hardness = new Map(summary.tests.map(({ id }, place) => [id, place]));
-  const tests = [...titles].map(([id, title]) => ({
-    id,
-    title: shownLine(shownTitle(id, title)),
-    hardness: hardness.get(id) ?? hardness.size,
-    anchor: testAnchor(id),
-  }));
-  const parts = [...groupBy(tests, ({ id }) => partOf(id))].map(([id, own]) => ({ id, columns: own.length }));
-  return { parts, tests, submissions: submissions.map(rowOf) };
-
-  function rowOf(submission: SubmissionGrade): HeatMapRow {
-    const { id, student, status, score } = submission;
-    const bonus = bonusOf(submission);
-    const grades = new Map(submission.tests.map((test) => [test.id, test]));
-    const runs = runsOf(submission);
-    const notes: Record<number, string> = {};
-    const cells = tests.map((test, column) => {
-      const grade = grades.get(test.id);
-      if (grade === undefined) return '-';
-      const own = runs.get(test.id) ?? [];
-      const culprit = own.find((one) => one.run.status !== 'passed' && one.run.status !== 'skipped');
-      if (grade.passed < grade.runs) {
-        const why = shownLine(culprit?.run.failure?.message ?? '', NOTE_MAX);
-        notes[column] = `${grade.passed} of ${grade.runs} runs passed${why === '' ? '' : `; ${culprit?.name}: ${why}`}`;
-      }
-      return isSetByStaff(submission, test.id) ? 'A' : codeOf(grade, culprit?.run);
-    });
-    return {
-      id: shownLine(id),
-      name: shownLine(student.name ?? ''),
-      href: hrefs.get(id) ?? '',
-      status,
-      score,
-      ...(score !== null && bonus > 0 && { scoreText: scoreText(score, bonus) }),
-      cells: cells.join(''),
-      notes,
-    };
-  }
-}
-
-function codeOf({ status, points, isOptional }: TestGrade, culprit: TestReport | undefined): CellCode {
-  if (culprit && status !== 'incomplete' && (status === 'passed' || points === 0 || isOptional)) return 'o';
-  const failure = CODE_OF_FAILURE[culprit?.status ?? 'failed'] ?? 'F';
-  return ({ passed: '·', partly: '~', incomplete: '?', failed: failure } as const)[status];
 }
 
 /** Makes a student's name a link to their page. */
@@ -279,7 +213,7 @@ function needsALook(document: ClassDocument, link: Link): Markup {
     'Graded, with code that is untouched or does not build',
     reviews.filter((review) => !needsReview(review)).map(row),
   );
-  const missing = submissions.filter(({ status }) => status === 'missing');
+  const missing = submissions.filter(isAbsent);
   const partly = submissions.filter(({ leftOut }) => leftOut.length > 0);
   const unfinished = submissions.filter(isUnfinished).length;
   const blocks = [
@@ -290,10 +224,10 @@ function needsALook(document: ClassDocument, link: Link): Markup {
 <thead><tr><th scope="col">Submission</th><th scope="col">What</th><th scope="col">Why, and how to settle it</th></tr></thead>
 <tbody>${rows}
 </tbody></table></div>
-<p class="note">${HOW_TO_ADJUST}</p>`,
+<p class="note">${withCode(HOW_TO_ADJUST)}</p>`,
     missing.length > 0 &&
-      html`<details class="missing"><summary>${missing.length} missing: no submission of theirs was found</summary>
-<p>${missing.map(({ id }) => html`${link(id)} `)}</p></details>`,
+      html`<details class="missing"><summary>${missing.length} not handed in: no submission of theirs was found</summary>
+<p>${withCommas(missing.map(({ id }) => link(id)))}</p></details>`,
     partly.length > 0 &&
       html`<details class="missing"><summary>${partly.length} with files that were not graded</summary>
 <ul>${partly.map(({ id, leftOut }) => html`<li>${link(id)}: ${shownLine(leftOut.join(', '), 300)}</li>`)}</ul></details>`,
@@ -305,7 +239,7 @@ function needsALook(document: ClassDocument, link: Link): Markup {
     const [first = '', ...rest] = shownText(why, WHY_CHARS_MAX).split('\n');
     return html`
 <tr><th scope="row">${link(id)}</th><td><span class="status ${what.replaceAll(' ', '-')}">${what}</span></td>
-<td>${first}${rest.length === 0 ? undefined : html`<pre>${rest.join('\n')}</pre>`}${remedy === '' ? undefined : html`<p class="remedy">${remedy}</p>`}</td></tr>`;
+<td>${first}${rest.length === 0 ? undefined : html`<pre>${rest.join('\n')}</pre>`}${remedy === '' ? undefined : html`<p class="remedy">${withCode(remedy)}</p>`}</td></tr>`;
   }
 }
 
@@ -331,11 +265,21 @@ function secondLookSection(document: ClassDocument, link: Link): Markup | undefi
 /** The staff's decisions, each with the suspicions that it has answered. */
 function adjustmentsSection(document: ClassDocument, link: Link): Markup | undefined {
   const rows = document.submissions
-    .filter(({ adjustments }) => adjustments)
+    .filter((grade) => adjustmentLines(grade).length > 0)
     .map((grade) => {
       const answered = document.summary.suspects.filter(({ id }) => id === grade.id && isReviewed(grade));
       return html`
 <tr><th scope="row">${link(grade.id)}</th><td>${adjustmentLines(grade).map((line) => html`<p>${line}</p>`)}${answered.map(({ reason }) => html`<p class="remedy">${reason}</p>`)}</td></tr>`;
     });
   return tableSection('adjustments', 'Adjustments', rows);
+}
+
+/** Whom each waiver has helped. */
+function waiversSection(document: ClassDocument, link: Link): Markup | undefined {
+  const rows = classWaivers(document).map(({ rule, students }) => {
+    const names = students.map(({ id, spared }) => html`${link(id)} (${spared.join(', ')})`);
+    return html`
+<tr><th scope="row"><span class="id">${rule}</span></th><td>${names.length === 0 ? 'nobody' : withCommas(names)}</td></tr>`;
+  });
+  return tableSection('waivers', 'Waivers', rows, 'These students break a waived rule in a test that passes anyway.');
 }

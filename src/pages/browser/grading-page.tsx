@@ -4,6 +4,7 @@ import { showNumber } from '../../base/show-number.ts';
 import type { StudentView } from '../grading-data.ts';
 import { Overview, unconfirmedText } from './grading/overview.tsx';
 import { type GradingServer, Student } from './grading/student.tsx';
+import { hasText } from './has-text.ts';
 import { address, goTo } from './live/address.ts';
 import { Server } from './live/server.ts';
 import { useKeys } from './live/use-keys.ts';
@@ -18,10 +19,8 @@ function App({ server }: { server: GradingServer }) {
   const state = server.state.value;
   const students = state?.overview?.students.flatMap((key) => state[`student ${key}`] ?? []) ?? [];
   const listed = students.filter(
-    ({ label, status, failures }) =>
-      label.toLowerCase().includes(filter.toLowerCase()) ||
-      status === filter ||
-      failures.some(({ test }) => test === filter),
+    ({ label, group = '', status, failures }) =>
+      hasText(`${label} ${group}`, filter) || status === filter || failures.some(({ test }) => test === filter),
   );
   if (isByScore) listed.sort((a, b) => (a.score ?? -1) - (b.score ?? -1));
   const open = students.find(({ key }) => key === address.value);
@@ -30,7 +29,7 @@ function App({ server }: { server: GradingServer }) {
   const keys = { n: () => move(1), N: () => move(-1), Escape: () => goTo('') };
   useKeys({ ...keys, '/': () => document.querySelector('input')?.focus() });
   if (!state?.overview) return <p class="message">{state?.error}</p>;
-  const { course, run, unfinished } = state.overview;
+  const { course, run, unfinished, hasStopped, isShard } = state.overview;
   return (
     <div class={`class ${open === undefined ? '' : 'is-open'}`}>
       <div class="side">
@@ -41,8 +40,9 @@ function App({ server }: { server: GradingServer }) {
           <p role="status">
             {counted(students.length, 'student')},{' '}
             {unfinished === 0 ? 'all runs are over' : `${unfinished} not graded yet`}
+            {unfinished > 0 && hasStopped && !isShard && <b>: grading has stopped</b>}
           </p>
-          {unfinished === 0 ? null : (
+          {unfinished === 0 || hasStopped ? null : (
             <progress aria-label="Graded" max={students.length} value={students.length - unfinished} />
           )}
           {state.error === null ? null : (
@@ -80,23 +80,24 @@ function App({ server }: { server: GradingServer }) {
 }
 
 function Line({
-  student: { key, label, status, score, points, bonus = 0, failures },
+  student: { key, label, status, isAbsent, isAdjusted, score, points, bonus = 0, failures },
   isOpen,
 }: {
   student: StudentView;
   isOpen: boolean;
 }) {
   const required = Math.round(((score ?? 0) - bonus) * 100) / 100;
+  const remarks = [
+    isAbsent && score !== null && 'not handed in',
+    failures.length > 0 && `${failures.length} failed${unconfirmedText(failures)}`,
+    isAdjusted && 'adjusted',
+  ].filter(Boolean);
   return (
     <a href={`#${key}`} aria-current={isOpen}>
       <bdi class="one-line">{label}</bdi>
-      {failures.length === 0 ? null : (
-        <small>
-          {failures.length} failed{unconfirmedText(failures)}
-        </small>
-      )}
+      {remarks.length === 0 ? null : <small class="one-line">{remarks.join(', ')}</small>}
       {score === null ? (
-        <span class={`status ${status}`}>{status}</span>
+        <span class={`status ${status.replaceAll(' ', '-')}`}>{status}</span>
       ) : (
         <span class={`mark ${required >= points ? 'passed' : score > 0 ? 'partly' : 'failed'}`}>
           {showNumber(required, 2)} / {showNumber(points, 2)}

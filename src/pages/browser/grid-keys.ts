@@ -37,7 +37,7 @@ export function moveByArrows(table: HTMLTableElement): () => void {
 
     event.preventDefault();
     const [down, right] = move;
-    const rows = [...(table.tBodies[0]?.rows ?? [])];
+    const rows = [...(table.tBodies[0]?.rows ?? [])].filter((each) => each.querySelector('td a') !== null);
     const row = rows[Math.min(Math.max(rows.indexOf(line) + down, 0), rows.length - 1)];
     const column = Math.min(Math.max(cell.cellIndex + right, 2), line.cells.length - 1);
     const link = row?.cells[column]?.querySelector<HTMLElement>('a');

@@ -2,6 +2,7 @@ import { known } from '../../base/assert.ts';
 import type { CellCode, HeatMapData, HeatMapRow, HeatMapTest } from '../heat-map-data.ts';
 import { element } from './element.ts';
 import { moveByArrows } from './grid-keys.ts';
+import { hasText } from './has-text.ts';
 
 /** Code → class and meaning, from the worst to the best. The letter of the code makes a cell readable without colour. */
 const CELLS: Readonly<Record<CellCode, readonly [name: string, words: string]>> = {
@@ -30,6 +31,9 @@ interface View {
 
 /** Rows are drawn as the reader scrolls towards them. A browser needs seconds for all cells of a large class. */
 const ROWS_AT_ONCE = 60;
+
+/** Stands before a score that the staff have adjusted. */
+const ADJUSTED = '*';
 
 interface DrawnRow {
   row: HeatMapRow;
@@ -65,7 +69,7 @@ export function drawHeatMap(place: HTMLElement, data: HeatMapData): void {
     body,
   );
   // A fixed layout needs a width, which is the sum of the columns' widths in the style sheet.
-  table.style.width = `${15 + 5.5 + 1.45 * data.tests.length}rem`;
+  table.style.width = `${15 + (hasBonus ? 9.5 : 6.5) + 1.45 * data.tests.length}rem`;
   const status = element('output', { class: 'told', 'aria-live': 'polite' });
   const frame = element('div', { class: 'frame', tabindex: '-1' }, table);
 
@@ -75,7 +79,8 @@ export function drawHeatMap(place: HTMLElement, data: HeatMapData): void {
     element('option', { value: 'hardest' }, 'hardest first'),
   );
   const search = element('input', { id: 'search', type: 'search', autocomplete: 'off', spellcheck: 'false' });
-  [columns.value, search.value] = [view.columns, view.words];
+  columns.value = view.columns;
+  search.value = view.words;
   const found = element('span', { class: 'found' });
   place.append(
     element(
@@ -120,9 +125,9 @@ export function drawHeatMap(place: HTMLElement, data: HeatMapData): void {
     for (const head of sorters) head.removeAttribute('aria-sort');
     sorters[sortedBy]?.setAttribute('aria-sort', isDown ? 'descending' : 'ascending');
     const compare = [rowOrders.id, rowOrders.score][sortedBy] ?? rowOrders.test(sortedBy - 2);
-    const words = view.words.trim().toLowerCase();
+    const words = view.words.trim();
     wanted = data.submissions
-      .filter(({ id, name }) => `${id} (${name})`.toLowerCase().includes(words))
+      .filter((row) => hasText(labelOf(row), words))
       .sort((a, b) => (isDown ? -1 : 1) * compare(a, b) || rowOrders.id(a, b));
     found.textContent = words === '' ? '' : `${wanted.length} of ${data.submissions.length}`;
     rows = [];
@@ -181,20 +186,25 @@ function codeAt({ id, cells }: HeatMapRow, column: number): CellCode {
   return known(cells[column], `cell ${column} in the row of ${id}`) as CellCode;
 }
 
+/** `103 (Cleo), group red` */
+function labelOf({ id, name, group }: HeatMapRow): string {
+  return `${name === '' || name === id ? id : `${id} (${name})`}${group === undefined ? '' : `, group ${group}`}`;
+}
+
 function drawRow(row: HeatMapRow, tests: readonly HeatMapTest[]): DrawnRow {
-  const { id, name, href, status, score, scoreText } = row;
-  const link = element(
-    'a',
-    { href, title: name === '' ? id : `${id}: ${name}` },
-    element('bdi', {}, name === '' || name === id ? id : `${id} (${name})`),
-  );
+  const { href, status, score, scoreText, adjustments, isAbsent } = row;
+  const link = element('a', { href, title: labelOf(row) }, element('bdi', {}, labelOf(row)));
   const head = element('th', { scope: 'row', class: 'submission' }, link);
-  const shown = score === null ? status : (scoreText ?? String(score));
-  const line = element('tr', {}, head, element('td', { class: `score ${status}` }, shown));
+  const shown = score !== null ? (scoreText ?? String(score)) : status === 'missing' ? '–' : status;
+  const mark = adjustments ? [element('abbr', { title: adjustments.join('\n') }, ADJUSTED), ' '] : [];
+  const line = element('tr', {}, head, element('td', { class: `score ${status}` }, ...mark, shown));
+  if (isAbsent) {
+    line.append(element('td', { class: 'absent', colspan: String(tests.length) }, 'not handed in'));
+    return { row, line, cells: [] };
+  }
   const cells = tests.map(({ anchor }, column) => {
     const code = codeAt(row, column);
     const [kind, words] = CELLS[code];
-    if (code === '-') return element('td', { class: kind });
     const to = element('a', { href: `${href}#${anchor}`, 'aria-label': words, tabindex: '-1' }, code);
     return element('td', { class: kind }, to);
   });
@@ -209,9 +219,11 @@ function legend(rows: readonly HeatMapRow[]): HTMLElement {
   for (const [code, [kind, words]] of Object.entries(CELLS)) {
     const count = counts.get(code);
     if (count === undefined) continue;
-    const swatch = element('span', { class: `swatch ${kind}`, 'aria-hidden': 'true' }, code === '-' ? ' ' : code);
+    const swatch = element('span', { class: `swatch ${kind}`, 'aria-hidden': 'true' }, code);
     list.append(element('li', {}, swatch, ` ${words} (${count.toLocaleString('en-US')})`));
   }
+  const adjusted = rows.filter(({ adjustments }) => adjustments).length;
+  if (adjusted > 0) list.append(element('li', {}, `${ADJUSTED} adjusted score (${adjusted.toLocaleString('en-US')})`));
   return list;
 }
 

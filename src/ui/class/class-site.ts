@@ -2,7 +2,7 @@ import { statSync } from 'node:fs';
 import * as z from 'zod';
 import { classPages } from '../../class/pages/class-pages.ts';
 import { unitsOf } from '../../class/record/units.ts';
-import { RunFolder } from '../../class/run/run-folder.ts';
+import { lockStateOf, RunFolder } from '../../class/run/run-folder.ts';
 import type { GradedRun, GradingActions, GradingState } from '../../pages/grading-data.ts';
 import { LruCache } from '../lru-cache.ts';
 import { type Action, action, nothingToShow, type Site } from '../site.ts';
@@ -13,6 +13,8 @@ const PAUSE_MS_MIN = 500;
 /** A pause is at least this many times as long as the reading before it took, so that the grading keeps the processor. */
 const PAUSE_PER_READING = 10;
 const RUNS_MAX = 20;
+/** Grading on another computer shows only in the journal. After this time without a result, it is taken to have stopped. */
+const SILENCE_MS_MAX = 120_000;
 
 /** The page of a class for its staff. It only reads the run folder. @throws LabsError when the path is no run folder. */
 export function classSite(path: string, allowWeaker: boolean): Site {
@@ -26,12 +28,17 @@ export function classSite(path: string, allowWeaker: boolean): Site {
   /** Polls the journal, which may be on another machine's disk. */
   function follow(onChange: () => void, seen?: string): void {
     const startMs = performance.now();
+    // The lock is read first, so that a run which has just ended is read with all its results.
+    const lock = lockStateOf(folder.path);
     const stats = statSync(folder.journalPath, { throwIfNoEntry: false });
-    const version = `${stats?.size} ${stats?.mtimeMs}`;
+    const isSilent = Date.now() - (stats?.mtimeMs ?? 0) > SILENCE_MS_MAX;
+    const hasStopped = lock === 'free' || (lock === 'unknown' && isSilent);
+    const version = `${stats?.size} ${stats?.mtimeMs} ${hasStopped}`;
     if (version !== seen) {
       try {
         graded = readGradedClass(folder.path);
-        [state, report] = [gradingState(graded), undefined];
+        state = gradingState(graded, { hasStopped });
+        report = undefined;
       } catch (error) {
         state = { ...state, error: (error as Error).message };
       }

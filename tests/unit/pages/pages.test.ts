@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { shownText } from '../../../src/base/shown-text.ts';
-import { heatMap } from '../../../src/class/pages/class-page.ts';
 import { classPages } from '../../../src/class/pages/class-pages.ts';
+import { heatMap } from '../../../src/class/pages/heat-map.ts';
 import { pageNames } from '../../../src/class/pages/page-names.ts';
 import { html } from '../../../src/pages/markup.ts';
 import { checkProperty } from '../../property.ts';

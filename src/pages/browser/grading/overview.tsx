@@ -11,7 +11,8 @@ interface Props {
   onTest(test: string): void;
 }
 
-export function Overview({ overview: { concerns, median, unfinished }, students, test: chosen, onTest }: Props) {
+export function Overview({ overview, students, test: chosen, onTest }: Props) {
+  const { concerns, median, unfinished } = overview;
   const labels = new Map(students.map(({ key, label }) => [key, label]));
   const byTest = groupBy(
     students.flatMap(({ failures }) => failures),
@@ -20,9 +21,7 @@ export function Overview({ overview: { concerns, median, unfinished }, students,
   return (
     <main class="summary">
       {unfinished > 0 ? (
-        <p>
-          The median and the report come when all runs are over. A failure counts once it is confirmed by another run.
-        </p>
+        <Unfinished {...overview} />
       ) : (
         <p>
           {median === null ? '' : `The median score is ${showNumber(median, 2)}. `}
@@ -41,7 +40,7 @@ export function Overview({ overview: { concerns, median, unfinished }, students,
               <bdi>{labels.get(key)}</bdi>
             </a>{' '}
             <span class={`status ${what.replaceAll(' ', '-')}`}>{what}</span>
-            <p>{why}</p>
+            <Reason text={why} />
           </li>
         ))}
       </ul>
@@ -61,6 +60,33 @@ export function Overview({ overview: { concerns, median, unfinished }, students,
           </button>
         ))}
     </main>
+  );
+}
+
+/** What the staff can expect of a class whose runs are not all over. */
+function Unfinished({ hasStopped, isShard }: ClassOverview) {
+  if (!hasStopped)
+    return (
+      <p>
+        The median and the report come when all runs are over. A failure counts once it is confirmed by another run.
+      </p>
+    );
+  if (isShard) return <p>This folder has only one shard of the runs. The scores come when you merge all shards.</p>;
+  return (
+    <p class="warning" role="alert">
+      Grading has stopped before its end. To go on, repeat the command that began it.
+    </p>
+  );
+}
+
+/** The lines after the first may be a compiler's, and keep their layout. */
+function Reason({ text }: { text: string }) {
+  const [first, ...rest] = text.split('\n');
+  return (
+    <>
+      <p>{first}</p>
+      {rest.length > 0 && <pre>{rest.join('\n')}</pre>}
+    </>
   );
 }
 

@@ -12,7 +12,8 @@ const WITHOUT_FAILURE: Readonly<Record<StudentView['status'], string>> = {
   graded: 'There is no failed run to show.',
   incomplete: 'There is no failed run to show.',
   waiting: 'No run has failed so far.',
-  missing: 'No submission was found.',
+  unfinished: 'No run had failed when grading stopped.',
+  'not handed in': 'No submission was found.',
 };
 
 interface Props {
@@ -24,7 +25,7 @@ interface Props {
 }
 
 /** One student's failed tests, with the run of one of them. */
-export function Student({ server, student: { key, label, status, notes, failures }, test, keys }: Props) {
+export function Student({ server, student: { key, label, group, status, notes, failures }, test, keys }: Props) {
   const [chosen, choose] = useState(test);
   const failure = failures.find((each) => each.test === chosen) ?? failures[0];
   const { answer, error } = server.useAnswer('run', failure && { key, test: failure.test }, JSON.stringify(failure));
@@ -35,17 +36,13 @@ export function Student({ server, student: { key, label, status, notes, failures
           ←
         </button>
         <h2>
-          <bdi>{label}</bdi>
+          <bdi>{label}</bdi> {group && <bdi class="faint">group {group}</bdi>}
         </h2>
         <a href={`submissions/${key}`} hidden={status === 'waiting'} target="_blank" rel="noopener">
           The student’s report
         </a>
       </div>
-      {notes.map((note) => (
-        <pre key={note} class="warning">
-          {note}
-        </pre>
-      ))}
+      {notes.length > 0 && <pre class="warning">{notes.join('\n')}</pre>}
       {failure === undefined ? null : (
         <nav aria-label="Failed tests">
           {failures.map((each) => (

@@ -12,7 +12,9 @@ import { classText } from '../../../../src/class/grades/class-text.ts';
 import { compareClasses } from '../../../../src/class/grades/compare-classes.ts';
 import { withJudgedResults } from '../../../../src/class/grades/judged-results.ts';
 import { makeClassDocument } from '../../../../src/class/grades/make-class-document.ts';
+import { openReviews } from '../../../../src/class/grades/open-reviews.ts';
 import { classPages } from '../../../../src/class/pages/class-pages.ts';
+import { heatMap } from '../../../../src/class/pages/heat-map.ts';
 import { readAdjustments, withAdjustments } from '../../../../src/class/people/adjustments.ts';
 import { ClassResults } from '../../../../src/class/record/class-results.ts';
 import { checkRecord } from '../../../../src/class/record/journal-record.ts';
@@ -23,67 +25,24 @@ import { termCsv } from '../../../../src/class/term/term-csv.ts';
 import { termRow } from '../../../../src/class/term/term-document.ts';
 import { termPage } from '../../../../src/class/term/term-page.ts';
 import { findFormat, renderReport } from '../../../../src/report/registry.ts';
+import { gradingState } from '../../../../src/ui/class/graded-class.ts';
 import { folderWith } from '../../../cli/labs.ts';
 import { writeFiles } from '../../../hand-ins.ts';
 import { checkProperty } from '../../../property.ts';
 import { FACTS } from '../../report/nasty-document.ts';
+import { BROKEN_RULE, IDS, Model, PART, TESTS } from './marking-model.ts';
 import { recordOf, run, SPEC } from './small-class.ts';
 
-const IDS = ['ann', 'bob', 'cy'];
-const [PART] = SPEC.parts;
-const TESTS = PART.tests.map(({ id }) => id);
 const LATE = { deadline: '2026-10-01T12:00:00Z', graceMinutes: 0, lateDays: 0, penaltyPerDay: 0.25 };
 
-/** The rules of the manual, apart from all code of labs. An owner is a team, or a student without one. */
-class Model {
-  worth = [4, 4];
-  waive = [];
-  /** "WHO TARGET" → the row that counts. */
-  rows = new Map();
-
-  constructor(team, works) {
-    this.ownerOf = (id) => (team.includes(id) ? 'red' : id);
-    this.works = Object.fromEntries([...IDS, 'red'].map((owner, i) => [owner, { ...works[i], version: 0 }]));
-  }
-
-  workOf = (id) => this.works[this.ownerOf(id)];
-  worthOf = (target) => this.worth[TESTS.indexOf(target)] ?? this.worth[0] + this.worth[1];
-
-  /** What the staff see when they write a row. */
-  seen({ who, target }) {
-    const { version, results } = this.workOf(who);
-    return `${version} ${results[TESTS.indexOf(target)] ?? results}`;
-  }
-
-  apply({ tables, change }) {
-    if (change?.worth) this.worth = change.worth;
-    if (change?.waive) this.waive = change.waive;
-    if (change?.results) this.workOf(change.id).results = change.results;
-    if (change?.isNewCode) this.workOf(change.id).version++;
-    for (const [key, row] of new Map(tables.flat().map((each) => [`${each.who} ${each.target}`, each]))) {
-      const old = this.rows.get(key);
-      if (row.points === '') this.rows.delete(key);
-      else if (old?.points !== row.points || old.reason !== row.reason)
-        this.rows.set(key, { ...row, seen: this.seen(row), share: row.points / this.worthOf(row.target) });
-    }
-  }
-
-  score(id) {
-    const rows = [...new Set([id, this.ownerOf(id)])].flatMap((who) =>
-      [...this.rows.values()].filter((row) => row.who === who),
-    );
-    if (rows.some((row) => row.seen !== this.seen(row))) return null;
-    const set = (target) =>
-      rows.filter((row) => row.target === target).map(({ share }) => share * this.worthOf(target))[0];
-    const { results, daysLate } = this.workOf(id);
-    const [first, second] = TESTS.map((test, i) => set(test) ?? { passed: this.worth[i], failed: 0 }[results[i]]);
-    const added = rows.reduce((sum, { target, points }) => sum + (target === '' ? points : 0), 0);
-    const earned = Math.max(0, (set('all') ?? set('2A') ?? first + second) + added);
-    return Number.isNaN(earned) ? null : Math.round(100 * earned * (1 - daysLate / 4)) / 100;
-  }
-}
-
 const folder = folderWith({});
+
+function handInOf(model, id) {
+  const { isAbsent, version, daysLate } = model.workOf(id);
+  if (isAbsent) return { isMissing: true, problem: 'nothing was submitted', digest: '', submittedAtMs: null };
+  const submittedAtMs = Date.parse(LATE.deadline) + 86_400_000 * daysLate - 1_000;
+  return { isMissing: false, problem: null, digest: `${model.ownerOf(id)} ${version}`, submittedAtMs };
+}
 
 /** One command, with the model's code and verdicts in place of real ones. */
 function grade(before, model, tables) {
@@ -96,10 +55,9 @@ function grade(before, model, tables) {
   };
   const earlier = before ? withJudgedResults(before.entries, before.document) : [];
   const students = IDS.map((id, i) => ({
-    ...{ id, problem: null, isMissing: false, isListed: true, leftOut: [], extension: null, ...earlier[i] },
+    ...{ id, isListed: true, leftOut: [], extension: null, ...earlier[i] },
     student: { email: `${id}@x.edu`, canvas_id: `${i + 1}`, ...(model.ownerOf(id) === 'red' && { group: 'red' }) },
-    digest: `${model.ownerOf(id)} ${model.workOf(id).version}`,
-    submittedAtMs: Date.parse(LATE.deadline) + 86_400_000 * model.workOf(id).daysLate - 1_000,
+    ...handInOf(model, id),
   }));
   const files = tables.map((rows, i) => {
     const lines = rows.map(({ who, target, points, reason }) => [who, target, points, reason]);
@@ -111,10 +69,18 @@ function grade(before, model, tables) {
   );
   checkRecord(record);
   const units = unitsOf(spec, students).flatMap((unit) => {
-    const status = model.works[unit.submissionDigest.split(' ')[0]].results[TESTS.indexOf(unit.testId)];
-    return [1, 2].map(() => recordOf(unit, run(status)));
+    const [owner] = unit.submissionDigest.split(' ');
+    const status = model.resultsOf(owner)[TESTS.indexOf(unit.testId)];
+    if (status === 'unrun') return [];
+    const breach = { ...run('failed').failure, rule: BROKEN_RULE, reason: 'waived', key: 'breach' };
+    const findings = model.sparedOf(owner).includes(unit.testId) && { findings: [breach] };
+    return [1, 2].map(() => recordOf(unit, { ...run(status), ...findings }));
   });
-  return { spec, entries: record.entries, document: makeClassDocument(spec, new ClassResults([record, ...units])) };
+  const results = new ClassResults([record, ...units]);
+  const document = makeClassDocument(spec, results);
+  const keys = new Map(IDS.map((id) => [id, id]));
+  const state = gradingState({ folder: { spec }, results, document, keys }, { hasStopped: true });
+  return { spec, entries: record.entries, document, live: IDS.map((id) => state[`student ${id}`]) };
 }
 
 const numberOf = (text) => (text ? Number(text) : null);
@@ -148,7 +114,7 @@ function viewsOf(graded, points) {
     (email, i) => `Participant ${i},${email},,${points}`,
   );
   const withoutTags = (page) => page.replaceAll(/<[^>]*>/g, ' ');
-  const lateMarks = document.submissions.filter(({ score, late }) => score !== null && late.factor < 1);
+  const lateMarks = document.submissions.filter(({ score, late }) => score !== null && late?.factor < 1);
   expect(termPage(term, '..').match(/>late</g) ?? []).toHaveLength(lateMarks.length);
   // The sum of the lines that a student reads.
   const lessLosses = (textOf, pattern) =>
@@ -159,7 +125,7 @@ function viewsOf(graded, points) {
         : Math.round(100 * changes.reduce((sum, change) => sum + change, points)) / 100 + 0;
     });
   return {
-    'losses on the page': lessLosses(({ id }) => pages.get(`submissions/${id}.html`), /<h3><b[^>]*>([^<]*)/g),
+    'losses on the page': lessLosses(({ id }) => pages.get(`submissions/${id}.html`), /<h3><b class[^>]*>([^<]*)/g),
     'losses in the feedback': lessLosses(feedbackOf, /^([−+][\d.]+) /gm),
     'grades.json': JSON.parse(tables.get('grades.json')).submissions.map(({ score }) => score),
     'grades.csv': inCsv(tables.get('grades.csv'), 'score'),
@@ -172,6 +138,7 @@ function viewsOf(graded, points) {
       '([\\d.]+)\\s+of [\\d.]+ points(?:, plus ([\\d.]+) bonus)?',
     ),
     'class’s page': inText(() => pages.get('index.html'), '"id":"ID"[^{}]*"score":([\\d.]+)'),
+    'live class': graded.live.map(({ score }) => score),
     'term’s page': inText(() => withoutTags(termPage(term, '..')), ' ID\\s+([\\d.]+) (?:\\+ ([\\d.]+) bonus)?'),
     'term’s table': inCsv(termCsv(term, options), 'score'),
     spreadsheet: inCsv(plainCsv(document, options), 'score'),
@@ -191,16 +158,19 @@ function expectSameFacts({ document }, model) {
   expect(figures?.slice(1)).toEqual(/mean ([\d.]+), median ([\d.]+)/.exec(terminal)?.slice(1));
   expect(index.includes(`Waived rules</dt><dd>${model.waive.join(', ')}<`)).toBe(model.waive.length > 0);
   for (const [i, each] of document.submissions.entries()) {
-    const [page, { results }] = [pages.get(`submissions/${each.id}.html`), model.workOf(each.id)];
-    for (const text of [page, feedbackOf(each)]) {
+    const page = pages.get(`submissions/${each.id}.html`);
+    const results = model.resultsOf(each.id);
+    const decisions = [each.adjustments ?? [], each.outdatedAdjustments ?? []].flat();
+    // The page of a student with neither code nor a score says only that.
+    for (const text of each.status === 'missing' ? [] : [page, feedbackOf(each)]) {
       expect(text.match(/(?<=made the rule )\S+/g) ?? []).toEqual(model.waive);
-      expect(text.match(/the staff (set|added|deducted|left)/g) ?? []).toHaveLength(each.adjustments?.length ?? 0);
+      expect(text.match(/(?<!since )the staff (set|added|deducted|left)/g) ?? []).toHaveLength(decisions.length);
     }
     const { tests } = JSON.parse(renderReport(findFormat('gradescope'), each.report, FACTS));
     expect(tests.slice(0, 2).map(({ score }) => score)).toEqual(
       results.map((result, test) => (result === 'passed' ? model.worth[test] : 0)),
     );
-    if (each.score === null) continue;
+    if (each.score === null || model.workOf(each.id).isAbsent) continue;
     const passed = `${results.filter((result) => result === 'passed').length}`;
     expect([
       /The course’s tests: (\d) of 2/.exec(page)[1],
@@ -211,9 +181,73 @@ function expectSameFacts({ document }, model) {
   }
 }
 
-const status = fc.constantFrom('passed', 'passed', 'failed', 'failed', 'inconclusive');
+/** What the views say about each student, besides the score. */
+function expectSameStories({ document, live }, model) {
+  const pages = new Map(classPages(document));
+  const terminal = classText(document, new Chalk({ level: 0 }));
+  const rows = parse(gradeTables(document).get('grades.csv'), { columns: true });
+  const map = heatMap(document, new Map()).submissions;
+  const waivers = /<h2 id="waivers">.*?<\/section>/s.exec(pages.get('index.html'))?.[0] ?? '';
+  const helped = IDS.filter((id) => model.sparedOf(id).length > 0);
+  expect(waivers.match(/(?<=<bdi>)\w+/g) ?? []).toEqual(helped);
+  expect(new RegExp(`^  ${BROKEN_RULE}: (.*)`, 'm').exec(terminal)?.[1]).toBe(
+    model.waive.includes(BROKEN_RULE) ? helped.join(', ') || 'nobody' : undefined,
+  );
+  for (const [i, each] of document.submissions.entries()) {
+    const { id } = each;
+    const { isAbsent } = model.workOf(id);
+    const results = model.resultsOf(id);
+    const [page] = /<header>.*<\/main>/s.exec(pages.get(`submissions/${id}.html`));
+    const ofStudent = [page, feedbackOf(each)];
+    const line = new RegExp(`^  ${id} .*`, 'm').exec(terminal)[0];
+    const notes = live[i].notes.join('\n');
+
+    // No view loses a bonus or a deduction, even while the staff must review it.
+    const ofStaff = [notes, rows[i].adjustments ?? '', map[i].adjustments?.join() ?? ''];
+    for (const text of each.status === 'missing' ? ofStaff : [...ofStaff, ...ofStudent]) {
+      const added = [...text.matchAll(/(?<!since )the staff (added|deducted) (\d)/g)];
+      const points = added.map(([, verb, number]) => (verb === 'added' ? +number : -number));
+      expect(points.sort()).toEqual(model.addedTo(id).sort());
+    }
+    const bonuses = [
+      each.bonus,
+      live[i].bonus,
+      rows[i].bonus,
+      ...[line, page, map[i].scoreText ?? ''].map((text) => /([\d.]+) bonus/.exec(text)?.[1]),
+    ];
+    expect(bonuses.map((bonus) => Number(bonus ?? 0))).toEqual(new Array(6).fill(model.markOf(id)?.bonus ?? 0));
+
+    const review = openReviews(document).find((one) => one.id === id && one.what === 'incomplete');
+    for (const { reason } of model.rowsOf(id).filter((row) => model.isOutdated(row)))
+      expect(review.remedy).toContain(`row “${reason}”`);
+    for (const text of ofStudent) expect(text).not.toContain('--adjustments');
+
+    for (const text of [...ofStudent, notes])
+      expect(/breaks (?:it|the waived rule \S+) in (2A\S+(?: 2A\S+)?)/.exec(text)?.[1].match(/2A[^,]+/g) ?? []).toEqual(
+        model.sparedOf(id),
+      );
+
+    const isCalledAbsent = (text) => /not handed in|nothing was submitted/.test(text);
+    expect([...[...ofStudent, line].map(isCalledAbsent), map[i].isAbsent ?? false, live[i].isAbsent]).toEqual(
+      new Array(5).fill(isAbsent),
+    );
+    // A test that has not run is not one whose runs have left it undecided.
+    if (!results.includes('inconclusive')) {
+      for (const text of [...ofStudent, line]) expect(text).not.toContain('no verdict');
+      expect(map[i].cells).not.toContain('?');
+    }
+    const isStopped = !isAbsent && results.includes('unrun') && model.score(id) === null && !model.needsReview(id);
+    expect([live[i].status === 'unfinished', page.includes('not all tests have run')]).toEqual([isStopped, isStopped]);
+  }
+}
+
+const status = fc.constantFrom('passed', 'passed', 'failed', 'breaks', 'breaks', 'inconclusive', 'unrun');
 const results = fc.tuple(status, status);
-const work = fc.record({ results, daysLate: fc.constantFrom(0, 0, 1, 2) });
+const work = fc.record({
+  results,
+  daysLate: fc.constantFrom(0, 0, 1, 2),
+  isAbsent: fc.constantFrom(false, false, false, true),
+});
 const rowOf = (targets, points) =>
   fc.record({
     who: fc.constantFrom('red', 'red', ...IDS),
@@ -228,14 +262,14 @@ const command = fc.record({
   }),
   change: fc.oneof(
     fc.constant(undefined),
-    fc.record({ waive: fc.subarray(['raft.higher-term-wins', 'raft.persist-before-reply']) }),
+    fc.record({ waive: fc.subarray([BROKEN_RULE, 'raft.persist-before-reply']) }),
     fc.record({ worth: fc.constantFrom([4, 4], [2, 8], [8, 8]) }),
     fc.record({ id: fc.constantFrom(...IDS), results, isNewCode: fc.boolean() }),
   ),
 });
 
 checkProperty(
-  'every view and export has the model’s score, losses and tallies after any adjustments, waivers, regrades and recounts',
+  'every view and export follows the model after any adjustments, waivers and regrades, also with absent students and stopped grading',
   fc.property(
     fc.subarray(IDS, { minLength: 1 }),
     fc.tuple(work, work, work, work),
@@ -249,9 +283,12 @@ checkProperty(
         graded = grade(before, model, each.tables);
         const [scores, points] = [IDS.map((id) => model.score(id)), model.worthOf('all')];
         const capped = scores.map((score) => score && Math.min(score, points));
+        // In the sum of a term, an assignment that was not handed in counts as 0.
+        const sums = IDS.map((id, i) => scores[i] ?? (model.workOf(id).isAbsent && !model.needsReview(id) ? 0 : null));
         for (const [view, shown] of Object.entries(viewsOf(graded, points)))
-          expect(shown, view).toEqual(view.startsWith('Moodle') ? capped : scores);
+          expect(shown, view).toEqual(view.startsWith('Moodle') ? capped : view === 'term’s table' ? sums : scores);
         expectSameFacts(graded, model);
+        expectSameStories(graded, model);
         if (before === undefined) continue;
         const { lowered, raised, other } = compareClasses(before.document, graded.document);
         const changed = new Map([...lowered, ...raised, ...other].map(({ id, after }) => [id, after]));

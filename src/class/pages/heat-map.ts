@@ -1,0 +1,84 @@
+import { groupBy } from '../../base/group-by.ts';
+import { shownLine } from '../../base/shown-text.ts';
+import type { CellCode, HeatMapData, HeatMapRow } from '../../pages/heat-map-data.ts';
+import type { TestReport } from '../../report/document.ts';
+import { scoreText } from '../../report/mark.ts';
+import { partOf } from '../../testkit/lab-test/lab-test.ts';
+import { adjustmentLines, unadjustedTests } from '../grades/adjusted-points.ts';
+import { bonusOf } from '../grades/bonus.ts';
+import { type ClassDocument, isAbsent, type SubmissionGrade, type TestGrade } from '../grades/class-document.ts';
+import { shownTitle } from '../grades/shown-title.ts';
+import { testAnchor } from './anchors.ts';
+import { runsOf } from './test-runs.ts';
+
+/** Longest reason in the map, in UTF-16 units. The submission's page has the whole text. */
+const NOTE_MAX = 120;
+
+/** Any other failure is an F. */
+const CODE_OF_FAILURE: Partial<Record<TestReport['status'], CellCode>> = {
+  timeout: 'T',
+  livelock: 'L',
+  crashed: 'C',
+  oom: 'M',
+  'build-error': 'B',
+};
+
+/**
+ * The data for the map of tests × submissions, with one character per cell. A map of 200 × 150 is 30 kB, without the
+ * reasons.
+ */
+export function heatMap(document: ClassDocument, hrefs: ReadonlyMap<string, string>): HeatMapData {
+  const { submissions, summary } = document;
+  const titles = new Map(submissions.flatMap(({ tests }) => tests.map(({ id, title }) => [id, title] as const)));
+  const hardness = new Map(summary.tests.map(({ id }, place) => [id, place]));
+  const tests = [...titles].map(([id, title]) => ({
+    id,
+    title: shownLine(shownTitle(id, title)),
+    hardness: hardness.get(id) ?? hardness.size,
+    anchor: testAnchor(id),
+  }));
+  const parts = [...groupBy(tests, ({ id }) => partOf(id))].map(([id, own]) => ({ id, columns: own.length }));
+  return { parts, tests, submissions: submissions.map(rowOf) };
+
+  function rowOf(submission: SubmissionGrade): HeatMapRow {
+    const { id, student, status, score } = submission;
+    const bonus = bonusOf(submission);
+    const grades = new Map(submission.tests.map((test) => [test.id, test]));
+    const runs = runsOf(submission);
+    const notes: Record<number, string> = {};
+    const unadjusted = unadjustedTests(submission);
+    const adjustments = adjustmentLines(submission).map((line) => shownLine(line, NOTE_MAX));
+    const cells = (isAbsent(submission) ? [] : tests).map((test, column) => {
+      const grade = grades.get(test.id);
+      if (grade === undefined) return '-';
+      const own = runs.get(test.id) ?? [];
+      const culprit = own.find((one) => one.run.status !== 'passed' && one.run.status !== 'skipped');
+      const hasRun = own.some(({ run }) => run.status !== 'skipped');
+      if (hasRun && grade.passed < grade.runs) {
+        const why = shownLine(culprit?.run.failure?.message ?? '', NOTE_MAX);
+        notes[column] = `${grade.passed} of ${grade.runs} runs passed${why === '' ? '' : `; ${culprit?.name}: ${why}`}`;
+      }
+      if (!unadjusted.includes(grade)) return 'A';
+      return hasRun ? codeOf(grade, culprit?.run) : '-';
+    });
+    return {
+      id: shownLine(id),
+      name: shownLine(student.name ?? ''),
+      ...(student.group && { group: shownLine(student.group) }),
+      href: hrefs.get(id) ?? '',
+      status,
+      score,
+      ...(score !== null && bonus > 0 && { scoreText: scoreText(score, bonus) }),
+      ...(adjustments.length > 0 && { adjustments }),
+      ...(isAbsent(submission) && { isAbsent: true }),
+      cells: cells.join(''),
+      notes,
+    };
+  }
+}
+
+function codeOf({ status, points, isOptional }: TestGrade, culprit: TestReport | undefined): CellCode {
+  if (culprit && status !== 'incomplete' && (status === 'passed' || points === 0 || isOptional)) return 'o';
+  const failure = CODE_OF_FAILURE[culprit?.status ?? 'failed'] ?? 'F';
+  return ({ passed: '·', partly: '~', incomplete: '?', failed: failure } as const)[status];
+}
