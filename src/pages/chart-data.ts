@@ -12,9 +12,10 @@ export interface Chart {
 }
 
 export interface ChartAxis {
-  /** A logarithmic axis with the title `ms` has a unit at each of its labels instead. */
   title: string;
   scale: 'linear' | 'logarithmic' | 'labels';
+  /** The places at which a logarithmic axis may have labels, ascending. Absent: the powers of ten. */
+  ticks?: readonly { value: number; text: string }[];
 }
 
 export interface ChartSeries {

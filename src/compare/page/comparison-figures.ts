@@ -5,7 +5,8 @@ import type { ComparedSystem } from '../comparison.ts';
 import { messagesText, shareText, timeText } from '../figures.ts';
 import type { Figure } from './compare-page.ts';
 import { CHAIN_WIDTH, drawChain } from './draw-chain.ts';
-import { namesOf } from './names-of.ts';
+import { labelAmong, nameAmong } from './system-names.ts';
+import { TIME_AXIS } from './time-axis.ts';
 
 /** Share of answered requests above which a fault has hardly held a system up. */
 const UNTOUCHED_SHARE = 0.9;
@@ -18,7 +19,7 @@ type Value = (result: ComparedSystem) => number | null | undefined;
 /** An axis, and the words for a value on it. */
 type Unit = ChartAxis & { text(value: number): string };
 
-const TIME: Unit = { title: 'ms', scale: 'logarithmic', text: timeText };
+const TIME: Unit = { ...TIME_AXIS, text: timeText };
 const MESSAGES: Unit = { title: 'messages', scale: 'logarithmic', text: messagesText };
 const PERCENT: Unit = { title: '% of the requests', scale: 'linear', text: (percent) => shareText(percent / 100) };
 
@@ -30,7 +31,7 @@ export function comparisonFigures(results: readonly ComparedSystem[]): Figure[] 
     return {
       id,
       kind: 'bars',
-      labels: namesOf(shown).map((name) => wrapText('', name, LABEL_CHARS).split('\n')),
+      labels: shown.map((each) => wrapText('', labelAmong(results, each), LABEL_CHARS).split('\n')),
       x,
       y: { title: '', scale: 'labels' },
       series: Object.entries(series).map(([name, value], colour) => {
@@ -68,18 +69,18 @@ export function comparisonFigures(results: readonly ComparedSystem[]): Figure[] 
     },
   ];
   return [
-    ...results.flatMap(chainFigure),
+    ...results.flatMap((result) => chainFigure(result, nameAmong(results, result))),
     ...charts.flatMap(({ chart, ...words }) => (chart ? { ...words, chart } : [])),
   ];
 }
 
-function chainFigure({ id, chain }: ComparedSystem): Figure[] {
+function chainFigure({ chain }: ComparedSystem, name: string): Figure[] {
   const parents = chain?.blocks.map(({ parent }) => parent) ?? [];
   if (chain === null || new Set(parents).size === parents.length) return [];
   const { markup, height } = drawChain(chain);
   return [
     {
-      question: `Which blocks of ${id} stayed in the chain?`,
+      question: `Which blocks of ${name} stayed in the chain?`,
       note: 'blocks by height; the upper chain has replaced the red blocks, and +5 stands for five blocks',
       drawing: html`<svg class="scene" viewBox="0 0 ${CHAIN_WIDTH} ${height}">${markup}</svg>`,
     },

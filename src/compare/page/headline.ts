@@ -1,16 +1,20 @@
 import type { ComparedSystem } from '../comparison.ts';
 import { countText, limitText, timeText } from '../figures.ts';
 import type { SweptSystem } from '../sweep.ts';
+import { nameAmong } from './system-names.ts';
+
+type Named = ComparedSystem & { name: string };
 
 /** The main result of a comparison, as a sentence. */
-export function comparisonHeadline(results: readonly ComparedSystem[]): string {
+export function comparisonHeadline(systems: readonly ComparedSystem[]): string {
+  const results = systems.map((each) => ({ ...each, name: nameAmong(systems, each) }));
   const broken = results.find(({ verdict }) => verdict === 'illegal');
   if (broken !== undefined) return brokenSentence(broken);
   const unpromised = results.find(({ lostUnpromised }) => lostUnpromised !== null);
   const tolerant = results.filter(({ verdict }) => verdict !== 'none');
   return (
     spanOf(tolerant, 'Writes succeed again after', ({ recoveredAfterMs }) => recoveredAfterMs) ??
-    (unpromised && `Under this fault, ${unpromised.id} loses ${wordsOf(unpromised.lostUnpromised)}.`) ??
+    (unpromised && `Under this fault, ${unpromised.name} loses ${wordsOf(unpromised.lostUnpromised)}.`) ??
     spanOf(results, 'A write takes', ({ writeMs }) => writeMs?.p50) ??
     spanOf(results, 'A read takes', ({ readMs }) => readMs?.p50) ??
     'No request was answered.'
@@ -19,19 +23,21 @@ export function comparisonHeadline(results: readonly ComparedSystem[]): string {
 
 export function sweepHeadline(systems: readonly SweptSystem[]): string {
   const broken = systems.find(({ verdict }) => verdict === 'illegal');
-  if (broken !== undefined) return brokenSentence({ id: broken.id, broken: null });
-  const clauses = systems.slice(0, 2).map(({ id, limit, points, unit }) => {
-    if (limit !== null) return `${id} sustains ${limitText(limit)}`;
+  if (broken !== undefined) return brokenSentence({ name: nameAmong(systems, broken), broken: null });
+  const clauses = systems.slice(0, 2).map((system) => {
+    const { limit, points, unit } = system;
+    const name = nameAmong(systems, system);
+    if (limit !== null) return `${name} sustains ${limitText(limit)}`;
     const ends = [...points.slice(0, 1), ...points.slice(-1)];
     const [few, many] = ends.map(({ throughputPerS }) => countText(throughputPerS));
-    return `${id} answers ${few} requests per second with ${ends[0]?.at} ${unit}, and ${many} with ${ends[1]?.at}`;
+    return `${name} answers ${few} requests per second with ${ends[0]?.at} ${unit}, and ${many} with ${ends[1]?.at}`;
   });
   return `In this run, ${clauses.join('; ')}.`;
 }
 
-function brokenSentence({ id, broken }: Pick<ComparedSystem, 'id' | 'broken'>): string {
-  if (broken === 'progress') return `In this run, ${id} stops answering.`;
-  return `In this run, ${id} breaks its promise${broken === null ? '' : ` of ${wordsOf(broken)}`}.`;
+function brokenSentence({ name, broken }: Pick<Named, 'name' | 'broken'>): string {
+  if (broken === 'progress') return `In this run, ${name} stops answering.`;
+  return `In this run, ${name} breaks its promise${broken === null ? '' : ` of ${wordsOf(broken)}`}.`;
 }
 
 function wordsOf(claim: string | null): string | undefined {
@@ -40,7 +46,7 @@ function wordsOf(claim: string | null): string | undefined {
 
 /** Names the quickest and the slowest system. Undefined when none has the time. */
 function spanOf(
-  results: readonly ComparedSystem[],
+  results: readonly Named[],
   beginning: string,
   msOf: (result: ComparedSystem) => number | null | undefined,
 ): string | undefined {
@@ -56,7 +62,7 @@ function spanOf(
   const isFair = new Set(ends.map(sitesOf)).size === 1;
   const clauses = ends.map((end) => {
     const sites = isFair ? '' : ` (at ${sitesOf(end) === 1 ? 'one site' : `${sitesOf(end)} sites`})`;
-    return `${timeText(end.ms)} in ${end.id}${sites}`;
+    return `${timeText(end.ms)} in ${end.name}${sites}`;
   });
   return `${beginning} ${clauses.join(', and ')}.`;
 }

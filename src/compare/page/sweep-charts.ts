@@ -2,14 +2,15 @@ import type { Chart } from '../../pages/chart-data.ts';
 import { countText, timeText } from '../figures.ts';
 import type { SweepId, SweepPoint, SweptSystem } from '../sweep.ts';
 import type { Figure } from './compare-page.ts';
-import { namesOf } from './names-of.ts';
+import { labelAmong } from './system-names.ts';
+import { TIME_AXIS } from './time-axis.ts';
 
 const ANSWERS = { title: 'answers per second', scale: 'logarithmic' } as const;
 
 type Value = (point: SweepPoint) => number | undefined;
 
 export function sweepCharts(sweep: SweepId, systems: readonly SweptSystem[]): Figure[] {
-  const names = namesOf(systems);
+  const names = systems.map((each) => labelAmong(systems, each));
   const lines = (chart: Pick<Chart, 'id' | 'x' | 'y'>, xOf: Value, yOf: Value): Chart => ({
     ...chart,
     kind: 'lines',
@@ -42,11 +43,7 @@ export function sweepCharts(sweep: SweepId, systems: readonly SweptSystem[]): Fi
   const latency = (kind: 'read' | 'write'): Figure & { chart: Chart } => ({
     question: `At which load does a ${kind} become slow?`,
     note: 'median latency; a line ends at the highest load that was tried',
-    chart: lines(
-      { id: `${kind}Ms`, x, y: { title: 'ms', scale: 'logarithmic' } },
-      offered,
-      (point) => point[`${kind}Ms`]?.p50,
-    ),
+    chart: lines({ id: `${kind}Ms`, x, y: TIME_AXIS }, offered, (point) => point[`${kind}Ms`]?.p50),
   });
   return [latency('read'), latency('write')].filter(({ chart }) =>
     chart.series.some(({ values }) => values.length > 0),

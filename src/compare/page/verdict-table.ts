@@ -14,6 +14,7 @@ import {
 import type { Latencies } from '../measurements.ts';
 import type { SweptSystem } from '../sweep.ts';
 import type { Traffic } from '../traffic-meter.ts';
+import { nameAmong } from './system-names.ts';
 
 /** A cell of the table, and a remark in small print. */
 type Cell = string | readonly [string, string];
@@ -28,7 +29,7 @@ export function comparisonTable(results: readonly ComparedSystem[]): Markup {
     : ['messages for a read', 'messages for a write', 'idle messages per second'];
   const rows = results.map((result, place) => ({
     ...result,
-    title: `${result.title}; ${settingText(result)}`,
+    where: settingText(result),
     lessons: lessonsOf(result, results[place - 1]),
   }));
   return table(
@@ -55,7 +56,10 @@ export function sweepTable(systems: readonly SweptSystem[]): Markup {
   });
 }
 
-type Judged = Pick<ComparedSystem, 'id' | 'title' | 'isOwn' | 'claims' | 'verdict'> & { lessons?: readonly string[] };
+type Judged = Pick<ComparedSystem, 'id' | 'title' | 'isOwn' | 'claims' | 'verdict'> & {
+  where?: string;
+  lessons?: readonly string[];
+};
 
 function table<T extends Judged>(
   heads: readonly string[],
@@ -68,7 +72,7 @@ function table<T extends Judged>(
 <tbody>
 ${rows.map(
   (row) => html`<tr>
-<th scope="row">${row.id}${row.isOwn ? html`<span class="mark own">your code</span>` : undefined}<small>${row.title}</small>${row.lessons?.map((lesson) => html`<small class="lesson">${lesson}</small>`)}</th>
+<th scope="row">${nameAmong(rows, row)}${row.isOwn ? html`<span class="mark own">your code</span>` : undefined}<small>${[row.title === nameAmong(rows, row) ? '' : row.title, row.where].filter(Boolean).join('; ')}</small>${row.lessons?.map((lesson) => html`<small class="lesson">${lesson}</small>`)}</th>
 <td class="promise"><span class="mark ${row.verdict === 'none' ? 'skipped' : row.verdict}">${promiseText(row)}</span></td>
 ${cellsOf(row).map((cell) => (typeof cell === 'string' ? html`<td>${cell}</td>` : html`<td>${cell[0]}<small>${cell[1]}</small></td>`))}
 </tr>

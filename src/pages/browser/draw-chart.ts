@@ -24,7 +24,6 @@ ChartJs.register(
 ChartJs.defaults.animation = false;
 ChartJs.defaults.maintainAspectRatio = false;
 ChartJs.defaults.font.family = getComputedStyle(document.body).fontFamily;
-ChartJs.defaults.font.size = Number.parseFloat(getComputedStyle(document.body).fontSize);
 
 /** Colours that can be told apart with any colour vision, on light and dark (after Okabe and Ito). */
 const PALETTE = ['#3a7fc1', '#d55e00', '#009e73', '#b07aa1', '#c99700', '#56a4d8', '#8c6d5a', '#7a7f87'];
@@ -34,26 +33,55 @@ const BAR_REM = 1.1;
 const AXIS_REM = 5;
 const TEXT_REM = 4.5;
 
-/** Draws a chart, and redraws it whenever the page changes between light and dark. */
+const POWERS_OF_TEN = Array.from({ length: 19 }, (_, place) => Number(`1e${place - 6}`)).map((value) => ({
+  value,
+  text: shortNumber(value),
+}));
+
+/** The sizes in pixels with which a chart is drawn for paper. The browser scales that picture to the page. */
+const PAPER = { width: 680, fontSize: 11, pixelRatio: 3 };
+const LINES_REM = 20;
+
+/** Draws a chart, and redraws it for other colours, for another size of the page's letters, and for paper. */
 export function drawChart(canvas: HTMLCanvasElement, chart: Chart): void {
-  if (chart.labels !== undefined) {
-    const rows = Math.max(chart.series.length, ...chart.labels.map(({ length }) => length));
-    const heightRem = AXIS_REM + chart.labels.length * (rows + 0.5) * BAR_REM;
-    canvas.parentElement?.style.setProperty('height', `${heightRem}rem`);
+  const heightRem = heightRemOf(chart);
+  canvas.parentElement?.style.setProperty('--height', `${heightRem}rem`);
+  let drawn: ChartJs | undefined;
+  let isPaper = false;
+  const redraw = () => {
+    drawn?.destroy();
+    const size = isPaper ? PAPER.fontSize : Number.parseFloat(getComputedStyle(document.body).fontSize);
+    ChartJs.defaults.font.size = size;
+    // A browser lays out the paper only after the last script has run.
+    document.head.style.colorScheme = isPaper ? 'light' : '';
+    if (isPaper) Object.assign(canvas, { width: PAPER.width, height: heightRem * size });
+    drawn = draw(canvas, chart, isPaper);
+  };
+  const redrawScreen = () => isPaper || redraw();
+  matchMedia('(prefers-color-scheme: dark)').addEventListener('change', redrawScreen);
+  addEventListener('resize', redrawScreen);
+  for (const event of ['beforeprint', 'afterprint']) {
+    addEventListener(event, () => {
+      isPaper = event === 'beforeprint';
+      redraw();
+    });
   }
-  let drawn = draw(canvas, chart);
-  matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => {
-    drawn.destroy();
-    drawn = draw(canvas, chart);
-  });
+  redraw();
 }
 
-function draw(canvas: HTMLCanvasElement, { kind, x, y, labels, series }: Chart): ChartJs {
+function heightRemOf({ labels, series }: Chart): number {
+  if (labels === undefined) return LINES_REM;
+  const rows = Math.max(series.length, ...labels.map(({ length }) => length));
+  return AXIS_REM + labels.length * (rows + 0.5) * BAR_REM;
+}
+
+function draw(canvas: HTMLCanvasElement, { kind, x, y, labels, series }: Chart, isPaper: boolean): ChartJs {
   const { size = 16 } = ChartJs.defaults.font;
   return new ChartJs(canvas, {
     type: kind === 'bars' ? 'bar' : 'line',
     data: { labels: [...(labels ?? [])], datasets: series.map((each) => datasetOf(each, kind)) },
     options: {
+      ...(isPaper && { responsive: false, devicePixelRatio: PAPER.pixelRatio }),
       indexAxis: kind === 'bars' ? 'y' : 'x',
       layout: { padding: kind === 'bars' ? { right: TEXT_REM * size } : { top: size } },
       scales: { x: scaleOf(x, valuesOf(series, 'x')), y: scaleOf(y, valuesOf(series, 'y')) } as never,
@@ -91,11 +119,10 @@ function valuesOf(series: readonly ChartSeries[], axis: 'x' | 'y'): number[] {
   );
 }
 
-function scaleOf({ title, scale }: ChartAxis, values: readonly number[]) {
+function scaleOf({ title, scale, ticks: marks }: ChartAxis, values: readonly number[]) {
   const grid = { color: colour('--line') };
   const ticks = { color: colour('--faint'), maxRotation: 0, autoSkipPadding: 12 };
-  const isTime = title === 'ms';
-  const common = { title: { display: title !== '' && !isTime, text: title, color: colour('--faint') }, grid, ticks };
+  const common = { title: { display: title !== '', text: title, color: colour('--faint') }, grid, ticks };
   if (scale === 'labels')
     return {
       ...common,
@@ -105,21 +132,18 @@ function scaleOf({ title, scale }: ChartAxis, values: readonly number[]) {
     };
   if (scale === 'linear')
     return { ...common, type: 'linear', beginAtZero: true, ticks: { ...ticks, callback: shortNumber } };
-  // Only the powers of ten have room for a label.
-  const afterBuildTicks = (axis: Scale) => {
-    axis.ticks = axis.ticks.filter(({ value }) => Math.abs(Math.log10(value) - Math.round(Math.log10(value))) < 1e-9);
-  };
+  const all = marks ?? POWERS_OF_TEN;
   // The shortest bar keeps some length.
-  const min = 10 ** Math.floor(Math.log10(Math.min(...values.filter(Boolean)) / 1.5));
-  const max = 10 ** Math.ceil(Math.log10(Math.max(...values)));
-  const callback = isTime ? duration : shortNumber;
+  const least = Math.min(...values.filter(Boolean)) / 1.5;
+  const most = Math.max(...values);
+  const min = all.findLast(({ value }) => value <= least)?.value ?? least;
+  const max = all.find(({ value }) => value >= most)?.value ?? most;
+  const shown = all.filter(({ value }) => value >= min && value <= max);
+  const afterBuildTicks = (axis: Scale) => {
+    axis.ticks = shown.map(({ value }) => ({ value }));
+  };
+  const callback = (at: number) => shown.find(({ value }) => value === at)?.text;
   return { ...common, type: 'logarithmic', min, max, afterBuildTicks, ticks: { ...ticks, callback } };
-}
-
-function duration(value: number | string): string {
-  const ms = Number(value);
-  if (ms < 1) return `${shortNumber(ms * 1_000)} µs`;
-  return ms < 1_000 ? `${shortNumber(ms)} ms` : `${(ms / 1_000).toLocaleString('en-US')} s`;
 }
 
 function shortNumber(value: number | string): string {
