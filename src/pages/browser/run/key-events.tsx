@@ -1,24 +1,18 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { summarise } from '../../../failures/explain/summarise.ts';
 import type { KeyEvent } from '../../../failures/obligations/obligation.ts';
-import { field, nameOf } from '../../../failures/record/describe-step.ts';
-import { type LogEntry, stateAt } from '../../../failures/record/saved-state.ts';
 import { NO_PLACE } from '../../../report/place-text.ts';
 import { certaintyWords } from '../../../testkit/lab-test/certainty.ts';
-import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { showScenarioLine } from '../../../testkit/lab-test/user-scenario.ts';
+import { CardFigure } from './card-figure.tsx';
 import { Findings } from './findings.tsx';
-import { asSentences, capital, formatMoment, formatSpan, letterOf, termClass, titleBeside } from './format.ts';
+import { asSentences, capital, formatMoment, formatSpan, letterOf, titleBeside } from './format.ts';
 import type { PageState } from './page-state.ts';
-import { fieldsAround } from './server-state.ts';
 import { PlacedLine } from './source-line.tsx';
 import { useWidth } from './use-width.ts';
 
 /** Length above which a headline has smaller letters. */
 const LONG_CHARS = 100;
-
-const CHANGES_MAX = 2;
-const ENTRIES_SHOWN = 4;
 
 /** The head of the page: the sentence that says what went wrong, and the steps that prove it. */
 export function KeyEvents({ page }: { page: PageState }) {
@@ -111,37 +105,9 @@ function Card({ page, keyEvent, position }: { page: PageState; keyEvent: KeyEven
           {tag === '' ? null : <em>{tag}</em>}
         </span>
         <strong>{capital(text)}</strong>
-        {/* If the trail is that of a service, Raft has kept its rules, and its state would only distract. */}
-        {explanation.followed?.isJob === false ? null : <Figure page={page} step={step} named={keyEvent.index} />}
+        <CardFigure page={page} step={step} keyEvent={keyEvent} />
       </button>
     </li>
-  );
-}
-
-/** The server's state around the step: what changed, and the ends of the logs that the step compares. */
-function Figure({ page: { run }, step, named }: { page: PageState; step: RecordedStep; named: number | undefined }) {
-  if (run.isClient(step.node)) return null;
-  const changes = fieldsAround(run, step).filter(({ before, after }) => before !== after);
-  const shown = changes.filter(({ name }) => name !== 'role' && name !== 'applied up to').slice(0, CHANGES_MAX);
-  const message = run.messageOf(step);
-  const isAboutLogs = message !== undefined && /^(RequestVote|AppendEntries)$/.test(nameOf(message));
-  const servers = isAboutLogs ? [...new Set([message.from, message.to])] : [step.node];
-  const asked = isAboutLogs ? field(run.value(message.args), 'prevLogIndex') : undefined;
-  const index = named ?? step.applies?.at(-1)?.index ?? (asked as number | undefined);
-  const logs = servers
-    .map((server) => ({ server, ...stateAt(run, server, server === step.node ? step.event - 1 : step.event) }))
-    .filter(({ opaqueLength }) => !opaqueLength);
-  return (
-    <span class="figure">
-      {shown.map(({ name, before, after }) => (
-        <span key={name} class="change one-line">
-          {name} <del>{before}</del> → <ins>{after}</ins>
-        </span>
-      ))}
-      {logs.some(({ log }) => log.length > 0) && (isAboutLogs || index !== undefined)
-        ? logs.map(({ server, log }) => <LogStrip key={server} name={run.name(server)} log={log} index={index} />)
-        : null}
-    </span>
   );
 }
 
@@ -166,32 +132,5 @@ function Clamped({ text }: { text: string }) {
         </button>
       ) : null}
     </>
-  );
-}
-
-/** The terms of a few entries of a log, around an index or at its end. The entry at the index is outlined, or missing. */
-function LogStrip({ name, log, index }: { name: string; log: readonly LogEntry[]; index: number | undefined }) {
-  const last = log.at(-1)?.index ?? 0;
-  // What is gone from the log is in a snapshot.
-  const first = Math.max(log[0]?.index ?? 1, (index ?? last) - ENTRIES_SHOWN + 2);
-  const shown = Array.from({ length: ENTRIES_SHOWN }, (_, place) => first + place).filter(
-    (position) => position <= Math.max(last, index ?? 0),
-  );
-  return (
-    <span class="strip">
-      <span class="who">{name}</span>
-      {first > 1 ? <span class="cell none">…</span> : null}
-      {shown.map((position) => {
-        const entry = log.find((candidate) => candidate.index === position);
-        const isAsked = position === index ? 'asked' : '';
-        return (
-          <span key={position} class={`cell ${entry === undefined ? 'none' : termClass(entry.term)} ${isAsked}`}>
-            <small>{position}</small>
-            {entry === undefined ? '–' : `t${entry.term}`}
-          </span>
-        );
-      })}
-      {log.length === 0 && shown.length === 0 ? <span class="cell none">empty</span> : null}
-    </span>
   );
 }

@@ -1,4 +1,5 @@
 import type { Json } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
+import { ownersIn, Shards } from './shards.tsx';
 
 /** Longer texts, and lists with more items, are folded. Nothing is cut off. */
 const TEXT_MAX = 220;
@@ -15,16 +16,22 @@ export function Value({ value }: { value: Json }) {
   }
   return (
     <dl class="value">
-      {Object.entries(value).map(([name, field]) => (
+      {Object.keys(value).map((name) => (
         <div key={name}>
           <dt>{name}</dt>
           <dd>
-            <Part value={field} />
+            <Field of={value} name={name} />
           </dd>
         </div>
       ))}
     </dl>
   );
+}
+
+function Field({ of, name }: { of: { readonly [name: string]: Json }; name: string }) {
+  const value = of[name] ?? null;
+  const owners = ownersIn(of);
+  return owners !== undefined && owners === value ? <Shards owners={owners} /> : <Part value={value} />;
 }
 
 function Part({ value }: { value: Json }) {
@@ -47,9 +54,9 @@ function Part({ value }: { value: Json }) {
   if (isObject(value)) {
     return (
       <>
-        {Object.entries(value).map(([name, field]) => (
+        {Object.keys(value).map((name) => (
           <span key={name} class="field">
-            <span class="faint">{name}</span> <Part value={field} />
+            <span class="faint">{name}</span> <Field of={value} name={name} />
           </span>
         ))}
       </>
