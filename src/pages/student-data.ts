@@ -16,8 +16,8 @@ export interface StudentState {
   [test: `test ${string}`]: TestView;
 }
 
-/** The required points, and the bonus if one has been earned. */
-export type Score = Record<'earned' | 'points', string> & { bonus?: string };
+/** The required points, and the bonus if one has been earned. While code does not build, the earned points are unknown. */
+export type Score = { earned: string | undefined; points: string; bonus?: string };
 
 export interface FolderView {
   name: string;
@@ -46,6 +46,8 @@ export interface TestView {
   /** True for a test of our own. */
   isExtra: boolean;
   isScenario?: true;
+  /** Present for the search of a part, which is in no tally of tests. */
+  isSearch?: true;
   /** The name that the terminal uses, too. */
   name: string;
   /** The name in the course's Go suite, which the filter also accepts. */
@@ -152,6 +154,8 @@ export interface Tab {
   request: RunRequest;
   /** Of a shrunk run: what has become smaller, and the command that finds the same run. */
   shrunk?: { text: string; command: string | undefined };
+  /** The build that was shrunk. Nothing in `shrunk` holds for another one. */
+  build?: string | undefined;
 }
 
 export interface FaultView {
@@ -169,7 +173,10 @@ export interface RunView {
   state: Verdict;
   failure: { message: string; actual: string; hint: string; stack: Problem['details'] } | undefined;
   peers: number;
+  /** The faults that can be left out. */
   faults: readonly FaultView[];
+  /** True if the run has others, on which its test relies. */
+  hasFixedFaults: boolean;
   /** The reason why the run tells nothing, or perhaps nothing, about the student's code. */
   caveat: string | undefined;
 }

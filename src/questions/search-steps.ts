@@ -31,7 +31,11 @@ export function stepSearch(
     const files = Object.keys(code?.code.sources ?? {}).filter((file) => `/${file}`.endsWith(`/${name}`));
     const ran = new Set(files.flatMap((file) => code?.stepsAt(file, Number(line)) ?? []));
     const phrase = searchable(search);
-    const matches = hasWords(wordsIn(search));
+    const words = wordsIn(search);
+    // Each word of a value such as `x 1 2 y` is in most messages, so a value that the run has is searched as a whole.
+    const hasPhrase = hasWords([phrase.trim()]);
+    const isPhrase = words.length > 1 && run.record.steps.some((step) => contentsOf(step).some(hasPhrase));
+    const matches = isPhrase ? hasPhrase : hasWords(words);
     return (step) => ran.has(step) || captionOf(step).includes(phrase) || contentsOf(step).some(matches);
   };
 }

@@ -19,8 +19,9 @@ function Connected({ page }: { page: StudentPage }) {
   const plannedRun = page.plannedRun.value;
   const test = page.test(plannedRun?.test);
   page.server.useAnswer('focus', plannedRun ?? null);
-  const failing = page.tests.filter(({ failure }) => failure !== undefined).length;
-  const title = `${failing === 0 ? '' : `${failing} failing · `}${page.state.folder.name} · labs`;
+  const { folder, score } = page.state;
+  const news = score.earned === undefined ? 'Does not build' : page.failingText;
+  const title = [news, folder.name, 'labs'].filter(Boolean).join(' · ');
   useEffect(() => {
     document.title = title;
   }, [title]);

@@ -27,7 +27,7 @@ export async function caveatOf(
   if (run.status === 'harness-error') return nothing('The test cannot run with this change.');
   if (run.failure?.kind === 'vacuous') return nothing('With this change, too little happens for the test to judge.');
   if (servers !== undefined && run.events > 0 && run.peers !== servers) {
-    return { text: `This test always has ${run.peers} servers.`, isVoid: false };
+    return { text: `This test always has ${run.peers} ${run.peers === 1 ? 'server' : 'servers'}.`, isVoid: false };
   }
   if (run.failure === null) {
     const correct = hasExcusedHang(run) ? await runReference() : undefined;

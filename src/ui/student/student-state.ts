@@ -6,10 +6,10 @@ import type { Problem, Score, SeedView, Status, StudentState, TestView } from '.
 import type { PartReport } from '../../report/document.ts';
 import { markOf } from '../../report/mark.ts';
 import { plannedName } from '../../report/test-name.ts';
-import { isScenario } from '../../testkit/lab-test/lab-test.ts';
+import { isScenario, isSearch } from '../../testkit/lab-test/lab-test.ts';
 import { VERDICTS } from '../../verdict/points.ts';
 import { searchedRuns } from './idle-search.ts';
-import { hasFailed, isCurrent, isStub, type Row, type Slot } from './result-grid.ts';
+import { hasFailed, isCurrent, isStub, type ResultGrid, type Row, type Slot } from './result-grid.ts';
 import { untraced } from './seek-causes.ts';
 import { lastReport, rowState, studentCauses, studentVerdicts } from './student-verdicts.ts';
 import type { Tester } from './tester.ts';
@@ -22,6 +22,7 @@ export function studentState(tester: Tester, problems: readonly Problem[]): Stud
   const active = grid.activeRows();
   const verdicts = studentVerdicts(tester);
   const report = lastReport(grid.rows, tester);
+  const unbuilt = new Set(unbuiltAmong(active, grid).map(({ part }) => part));
   const parts = config.course.parts.flatMap(({ id, title }) => {
     const rows = grid.rows.filter(({ part }) => part === id);
     if (rows.length === 0) return [];
@@ -33,7 +34,10 @@ export function studentState(tester: Tester, problems: readonly Problem[]): Stud
     // A test of the handout shares the row of its port, and the course's tests come first.
     const listed = rows.filter((row) => !rows.some(({ own }) => own === row));
     const tests = listed.toSorted((a, b) => Number(a.test.isExtra) - Number(b.test.isExtra)).map(({ test }) => test.id);
-    const score = scoreOf(report.parts.filter((part) => part.id === id));
+    const score = scoreOf(
+      report.parts.filter((part) => part.id === id),
+      unbuilt,
+    );
     return [
       { id, title, tests, score, verdicts: verdicts.get(id) ?? [], isWatched: grid.watched.has(id), waits: reason },
     ];
@@ -47,7 +51,10 @@ export function studentState(tester: Tester, problems: readonly Problem[]): Stud
   return {
     folder: { name: nameOf(project.folder), course: config.title, language, hasReference },
     parts,
-    score: scoreOf(report.parts.filter(({ id }) => grid.watched.has(id))),
+    score: scoreOf(
+      report.parts.filter(({ id }) => grid.watched.has(id)),
+      unbuilt,
+    ),
     status: statusOf(tester, active, problems),
     ...Object.fromEntries(
       grid.rows.map((row) => [`test ${row.test.id}`, { ...testView(row, tester), state: rowState(row, runs) }]),
@@ -55,9 +62,18 @@ export function studentState(tester: Tester, problems: readonly Problem[]): Stud
   };
 }
 
-/** The points as the terminal rounds them. */
-function scoreOf(parts: readonly PartReport[]): Score {
+/** The rows whose code does not build. Their last runs are those of other code. */
+function unbuiltAmong(rows: readonly Row[], grid: ResultGrid): Row[] {
+  const unported = grid.unported(rows);
+  return rows.filter(
+    ({ lab, test }) => typeof lab.problem === 'object' && !unported.some(({ plannedRun }) => plannedRun.test === test),
+  );
+}
+
+/** The points as the terminal rounds them. @param unbuilt the ids of the parts whose code does not build. */
+function scoreOf(parts: readonly PartReport[], unbuilt: ReadonlySet<string>): Score {
   const { earned, points, bonus } = markOf(parts);
+  if (parts.some(({ id }) => unbuilt.has(id))) return { earned: undefined, points: showNumber(points) };
   return {
     earned: showNumber(earned),
     points: showNumber(points),
@@ -73,10 +89,7 @@ export function nameOf(folder: string): string {
 function statusOf(tester: Tester, rows: readonly Row[], others: readonly Problem[]): Status {
   const { grid, building, change, isPaused } = tester;
   const done = rows.flatMap(({ slots }) => slots.filter(isCurrent)).length;
-  const unported = grid.unported(rows);
-  const broken = rows.filter(
-    ({ lab, test }) => typeof lab.problem === 'object' && !unported.some(({ plannedRun }) => plannedRun.test === test),
-  );
+  const broken = unbuiltAmong(rows, grid);
   // The compiler says the same about the handout's tests and about ours.
   const told = broken.every(({ ourLab }) => ourLab) ? broken : broken.filter(({ ourLab }) => !ourLab);
   const problems = [...new Set(told.map(({ lab }) => lab))].flatMap(({ problem }) =>
@@ -120,6 +133,7 @@ function testView(row: Row, { project: { config }, running, grid, building }: Te
     title: test.title,
     isExtra: test.isExtra,
     ...(isScenario(test) && { isScenario: true }),
+    ...(isSearch(test) && { isSearch: true }),
     name: plannedName(test, row.own ? [row.own.test] : []),
     goName: test.courseName,
     own: row.own?.test.id,

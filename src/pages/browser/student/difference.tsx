@@ -39,7 +39,7 @@ export function moveTogether(runs: readonly [PageState, PageState], divergence: 
     const [leader, follower] = [runs[side], runs[1 - side]!];
     const [own = Infinity, theirs = Infinity] = [side, 1 - side].map((each) => divergence?.sides[each]?.event);
     // With every event in a row of its own, both runs have the same rows up to the difference.
-    leader.detail.value = DETAIL.everything;
+    leader.showDetail(DETAIL.everything);
     leader.jumpTo(divergence === null ? follower.selected.value : own);
     return leader.selected.subscribe((moment) => {
       if (isFollowing) return;

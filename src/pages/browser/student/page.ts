@@ -47,6 +47,14 @@ export class StudentPage {
     return this.versionsOf(test).flatMap(({ id, failure }) => (failure ? { ...failure, test: id } : []))[0];
   }
 
+  /** `4 failing`, as `labs test` counts, or `4 failing + search`. Undefined if nothing has failed. */
+  get failingText(): string | undefined {
+    const failing = this.tests.filter((test) => this.failureOf(test) !== undefined);
+    const { length } = failing.filter(({ isSearch }) => !isSearch);
+    if (length === 0) return failing.length === 0 ? undefined : 'Search failing';
+    return `${length} failing${length < failing.length ? ' + search' : ''}`;
+  }
+
   get tabs(): Tab[] {
     const plannedRun = this.plannedRun.value;
     if (plannedRun === undefined) return [];
@@ -105,10 +113,12 @@ export class StudentPage {
     this.open({ test, seed: Math.max(0, seed + by) });
   }
 
-  /** Shows a tab, and adds it if it is new. */
+  /** Shows a tab, and adds it if it is new. A run that has been shrunk again replaces its tab. */
   show(tab: Tab): void {
     batch(() => {
       if (this.#tabOf(tab.request) === undefined) this.#asked.value = [...this.#asked.value, tab];
+      else if (tab.shrunk)
+        this.#asked.value = this.#asked.value.map((each) => (isSame(each.request, tab.request) ? tab : each));
       if (isSame(tab.request, this.#beside.value)) this.#beside.value = undefined;
       this.#shown.value = tab.request;
     });
@@ -138,9 +148,11 @@ export class StudentPage {
   }
 }
 
-/** Gives the keys to the run in view, if there is one. */
-export function focusRun(): void {
-  document.querySelector<HTMLIFrameElement>('iframe.drawn')?.contentWindow?.focus();
+/** Gives the keys to the run in view, if there is one. @param key a key that has been pressed outside, and is meant for the run. */
+export function focusRun(key?: string): void {
+  const run = document.querySelector<HTMLIFrameElement>('iframe.drawn')?.contentWindow;
+  run?.focus();
+  if (key !== undefined) run?.document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
 }
 
 export function keyOf({ test, seed, code, variation = {} }: RunRequest): string {

@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import type { RunView, Tab } from '../../student-data.ts';
 import { toggle } from '../live/use-keys.ts';
 import { titleBeside } from '../run/format.ts';
+import { closeRun } from './keys.ts';
 import { isSame, keyOf, type StudentPage } from './page.ts';
 import { STATE_WORDS } from './test-row.tsx';
 
@@ -22,10 +23,12 @@ export function RunBar({ page, title, replay, children }: BarProps) {
   const hasHolds = page.test(test)?.seeds.find((each) => each.seed === seed)?.hasHolds;
   return (
     <div class="bar">
-      <button type="button" aria-label="Close the run" title="Close the run (esc)" onClick={() => page.open(undefined)}>
+      <button type="button" aria-label="Close the run" title="Close the run (esc)" onClick={() => closeRun(page)}>
         ←
       </button>
-      <h2 class="one-line">{test}</h2>
+      <h2 class="one-line" title={title}>
+        {test}
+      </h2>
       <span class="stepper">
         <button type="button" aria-label="The previous seed" disabled={seed === 0} onClick={() => page.openSeed(-1)}>
           ‹
@@ -37,8 +40,10 @@ export function RunBar({ page, title, replay, children }: BarProps) {
         </button>
       </span>
       {children}
-      <span class="subject one-line" title={title}>
-        {titleBeside(test, title)}
+      <span class="subject">
+        <span class="one-line" title={title}>
+          {titleBeside(test, title)}
+        </span>
       </span>
       <span class="acts">
         {replay === undefined ? null : <Copy text={replay} />}

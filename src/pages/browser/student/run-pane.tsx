@@ -54,10 +54,11 @@ export function RunPane({
     return undefined;
   }, [ownRun, theirRun, divergence]);
 
+  const shrunk = shown.build === build ? shown.shrunk : undefined;
   const { caveat, failure } = own.answer ?? {};
   return (
     <main class="pane">
-      <RunBar page={page} title={title} replay={own.answer?.replay ?? shown.shrunk?.command}>
+      <RunBar page={page} title={title} replay={own.answer?.replay ?? shrunk?.command}>
         <Tabs page={page} views={{ ...views }} />
       </RunBar>
       {build === undefined ? <Problems problems={status.problems} /> : null}
@@ -67,7 +68,7 @@ export function RunPane({
       <WhatIf key={keyOf(plannedRun)} page={page} views={{ ...views }} build={build} />
       <div aria-live="polite">
         {other && divergence !== undefined ? <Difference divergence={divergence} tabs={[other, shown]} /> : null}
-        {shown.shrunk && <p class="divergence">{shown.shrunk.text}</p>}
+        {shrunk && <p class="divergence">{shrunk.text}</p>}
         {[caveat, page.isRefused.value && page.obstacle].map(
           (text) =>
             text && (

@@ -11,14 +11,14 @@ import { TestRow } from './test-row.tsx';
 export function Sidebar({ page }: { page: StudentPage }) {
   const [filter, setFilter] = useState('');
   const [isOnlyFailing, setOnlyFailing] = useState(false);
-  const { parts, status } = page.state;
+  const { parts, score, status } = page.state;
   const words = filter.toLowerCase().split(/\s+/);
   const isListed = (test: TestView) => {
     const failure = page.failureOf(test);
     const text = `${test.id} ${test.goName ?? ''} ${test.title} ${failure?.message ?? ''}`.toLowerCase();
     return (!isOnlyFailing || failure !== undefined) && words.every((word) => text.includes(word));
   };
-  const failing = page.tests.filter((test) => page.failureOf(test) !== undefined).length;
+  const failing = page.failingText;
   return (
     <div class="side">
       <header>
@@ -38,10 +38,10 @@ export function Sidebar({ page }: { page: StudentPage }) {
           <button
             type="button"
             aria-pressed={isOnlyFailing}
-            disabled={failing === 0 && !isOnlyFailing}
+            disabled={failing === undefined && !isOnlyFailing}
             onClick={() => setOnlyFailing(!isOnlyFailing)}
           >
-            {failing === 0 ? 'None' : failing} failing
+            {score.earned === undefined ? 'Failing' : (failing ?? 'None failing')}
           </button>
           <button
             type="button"
@@ -83,7 +83,7 @@ function Score({ page }: { page: StudentPage }) {
         </p>
       </div>
       <p class="score" title="Points of the enabled parts">
-        <b>{score.earned}</b> / {score.points} <span class="hidden">points</span>
+        <b>{score.earned ?? '–'}</b> / {score.points} <span class="hidden">points</span>
         {score.bonus && ` + ${score.bonus} bonus`}
       </p>
       {status.done < status.total && <progress aria-label="Runs" max={status.total} value={status.done} />}
@@ -127,7 +127,7 @@ function Part({ page, part, isListed, isSearched }: PartProps) {
           <i />
         </button>
         <small>
-          {hasRun ? score.earned : '–'}/{score.points} <span class="hidden">points</span>
+          {(hasRun && score.earned) || '–'}/{score.points} <span class="hidden">points</span>
           {score.bonus && ` + ${score.bonus} bonus`}
         </small>
       </div>

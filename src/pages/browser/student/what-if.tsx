@@ -21,7 +21,7 @@ export function WhatIf({ page, views, build }: Props) {
   const smallest = page.server.useAnswer('shrink', large, build);
   useEffect(() => {
     if (smallest.answer === undefined) return;
-    page.show({ label: 'smallest', ...smallest.answer });
+    page.show({ label: 'smallest', ...smallest.answer, build });
     setLarge(undefined);
   }, [smallest.answer]);
   const box = useRef<HTMLElement>(null);
@@ -80,7 +80,14 @@ export function WhatIf({ page, views, build }: Props) {
         </span>
       </div>
       {smallest.error === undefined ? null : <p class="faint">{smallest.error}</p>}
-      <Faults faults={faults} omitted={omitted} onToggle={toggleFault} />
+      {faults.length > 0 && <Faults faults={faults} omitted={omitted} onToggle={toggleFault} />}
+      {faults.length === 0 && view !== undefined && (
+        <p class="faint">
+          {view.hasFixedFaults
+            ? 'The test needs all faults of this run, so none can be left out.'
+            : 'This run has no faults.'}
+        </p>
+      )}
     </section>
   );
 }
@@ -116,7 +123,6 @@ interface FaultsProps {
 }
 
 function Faults({ faults, omitted, onToggle }: FaultsProps) {
-  if (faults.length === 0) return <p class="faint">This run has no faults to leave out.</p>;
   return (
     <fieldset class="faults">
       <legend>Leave out</legend>
