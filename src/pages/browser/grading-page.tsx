@@ -94,8 +94,10 @@ function Line({
   ].filter(Boolean);
   return (
     <a href={`#${key}`} aria-current={isOpen}>
-      <bdi class="one-line">{label}</bdi>
-      {remarks.length === 0 ? null : <small class="one-line">{remarks.join(', ')}</small>}
+      <span class="who">
+        <bdi class="one-line">{label}</bdi>
+        {remarks.length === 0 ? null : <small class="one-line">{remarks.join(', ')}</small>}
+      </span>
       {score === null ? (
         <span class={`status ${status.replaceAll(' ', '-')}`}>{status}</span>
       ) : (

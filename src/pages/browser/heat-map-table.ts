@@ -57,19 +57,17 @@ export function drawHeatMap(place: HTMLElement, data: HeatMapData): void {
   const scoreHead = sortHead('Score');
   const body = element('tbody', {});
   const hasBonus = data.submissions.some(({ scoreText }) => scoreText !== undefined);
-  const widths = [
-    element('col', { class: 'submission' }),
-    element('col', { class: hasBonus ? 'score with-bonus' : 'score' }),
-  ];
+  const widths = ['submission', 'score', ...data.tests.map(() => 'test')].map((kind) =>
+    element('col', { class: kind }),
+  );
   const table = element(
     'table',
-    { class: 'map' },
-    element('colgroup', {}, ...widths, ...data.tests.map(() => element('col', { class: 'test' }))),
+    { class: hasBonus ? 'map with-bonus' : 'map' },
+    element('colgroup', {}, ...widths),
     element('thead', {}, partLine, testLine),
     body,
   );
-  // A fixed layout needs a width, which is the sum of the columns' widths in the style sheet.
-  table.style.width = `${15 + (hasBonus ? 9.5 : 6.5) + 1.45 * data.tests.length}rem`;
+  table.style.setProperty('--tests', String(data.tests.length));
   const status = element('output', { class: 'told', 'aria-live': 'polite' });
   const frame = element('div', { class: 'frame', tabindex: '-1' }, table);
 
