@@ -76,17 +76,9 @@ export function noteLastRun(
     else if (verdict === 'passed' && isRetried) tests.set(id, null);
   }
   const changes: Changes = { fixed: [], broken: [] };
-  for (const test of judge(document).tests) {
-    const failsIn = (stored: typeof tests) => test.runs.some(({ id }) => stored.get(id));
-    const made = test.runs.filter(({ status }) => status !== 'skipped');
-    // A port that has not run again cannot keep the course's test from being fixed.
-    const isFixed = made.some(({ id }) => earlier.get(id)) && !made.some(({ id }) => tests.get(id));
-    if (test.verdict === 'passed' && isFixed) {
-      changes.fixed.push(test.name);
-      for (const { id } of test.runs) if (tests.get(id)) tests.delete(id);
-    }
-    const hasBroken = test.runs.some(({ id }) => earlier.get(id) === null && tests.get(id));
-    if (hasBroken && !failsIn(earlier)) changes.broken.push(test.name);
+  for (const { id, name, verdict } of judge(document).tests) {
+    if (verdict === 'passed' && earlier.get(id) && !tests.get(id)) changes.fixed.push(name);
+    if (earlier.get(id) === null && tests.get(id)) changes.broken.push(name);
   }
   const causes = found.map(({ run, severity, failure }) => ({
     token: joinToken(run),

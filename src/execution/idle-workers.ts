@@ -20,6 +20,8 @@ export interface WorkerRequest {
 export interface WorkerSource {
   /** The parent of the workers, if that is another process. */
   readonly pid?: number | undefined;
+  /** The number of workers for runs that were idle when the source last looked; absent if it does not tell. */
+  readonly idleCount?: number | undefined;
   take(request: WorkerRequest): Worker;
 }
 
@@ -63,6 +65,10 @@ export class IdleWorkers implements WorkerSource {
   /** @param idleMax number of idle workers of each script above which the oldest one ends. */
   constructor(idleMax: number) {
     this.#idleMax = idleMax;
+  }
+
+  get idleCount(): number {
+    return this.#idle.filter(({ request }) => request.script === undefined).length;
   }
 
   take(request: WorkerRequest): Worker {

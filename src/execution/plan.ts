@@ -10,11 +10,6 @@ import type { PlannedRun } from '../verdict/run-result.ts';
 /** The usual number of seeds of a search that is asked for by name. */
 const NAMED_SEARCH_SEEDS = 100;
 
-/** A test of the handout is long if our version of it is. */
-export function isLong({ test }: PlannedRun): boolean {
-  return [test, ...(test.ports ?? [])].some((each) => each.isLong);
-}
-
 export interface PlanRequest {
   course: Course;
   /** Names of parts, as for `expandParts`, and ids of tests. */

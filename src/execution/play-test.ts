@@ -3,7 +3,8 @@ import { isGo } from '../harness/nodes/host-for.ts';
 import type { Bundle } from '../harness/nodes/vm-host.ts';
 import type { Variation } from '../harness/variation.ts';
 import type { ObservedRun } from '../testkit/lab-test/observed-run/observed-run.ts';
-import { hasShortRuns, playWhole, type SingleRun, type WholeRun } from '../testkit/lab-test/short-runs.ts';
+import { endsTest, hasShortRuns, playWhole, type SingleRun, type WholeRun } from '../testkit/lab-test/short-runs.ts';
+import { type Outlook, playShare, type Share } from './shares/play-share.ts';
 
 /** How a worker makes one run. */
 export interface Player {
@@ -33,12 +34,14 @@ let latest: { bundle: Bundle; key: string; whole: WholeRun } | undefined;
  * Plays a test, with its short runs if it has any. Whoever observes or varies such a test means the run that has failed.
  *
  * @param isWatched true if somebody asks for more than the verdict.
+ * @param share the only run to play, unless the test is watched or varied.
  */
 export async function playTest(
   main: SingleRun,
   isWatched: boolean,
   { bundle, play }: Player,
-): ReturnType<Player['play']> {
+  share?: Share,
+): Promise<ObservedRun & { work: number; outlook?: Outlook }> {
   if (!hasShortRuns(main)) return play(main, true);
   const variation = { ...main.variation };
   const isVaried = OF_ONE_RUN.some((name) => variation[name] !== undefined);
@@ -53,10 +56,18 @@ export async function playTest(
     work += played.work;
     return played.run;
   };
+  const remember = (whole: WholeRun) => {
+    // The next request may let a run go on that this one has stopped.
+    latest = whole.run.failure?.cause === 'repeats' ? undefined : { bundle, key, whole };
+  };
+  if (share !== undefined && !isReplay) {
+    const { outlook, ...played } = await playShare(main, share, playUnseen, { isGo: isGo(bundle) });
+    if (share.isInTurn && endsTest(played.run, share.place)) remember(played);
+    return { run: played.run, observations: {}, work, outlook };
+  }
   const remembered = isReplay && latest?.bundle === bundle && latest.key === key ? latest.whole : undefined;
   const whole = remembered ?? (await playWhole({ ...main, variation }, playUnseen, { isGo: isGo(bundle) }));
-  // The next request may let a run go on that this one has stopped.
-  latest = whole.run.failure?.cause === 'repeats' ? undefined : { bundle, key, whole };
+  remember(whole);
   if (!isReplay) return { run: whole.run, observations: {}, work };
   const { shown } = whole;
   const replay = await play(

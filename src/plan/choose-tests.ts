@@ -57,7 +57,7 @@ function presentTests({ config: { course, entries }, submission }: Workspace): L
   }
   const written = present.filter((lab) => submission.stubOf?.(lab) === undefined);
   // We do not know the stub of a new lab, so that lab counts as begun once all others are.
-  const newLabs = all.flatMap(({ entry, ports, lab }) => (ports !== undefined && lab === undefined ? entry : []));
+  const newLabs = all.flatMap(({ entry, followsYear, lab }) => (followsYear && lab === undefined ? entry : []));
   const begun = written.filter((lab) => written.length === present.length || !newLabs.includes(lab));
   if (begun.length > 0)
     return latestFirst(

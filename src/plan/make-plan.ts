@@ -20,7 +20,7 @@ import { noteYear } from './note-year.ts';
 import type { PlanCommand, TestOptions } from './options.ts';
 import type { Plan, PlannedTest } from './plan.ts';
 import { pointToGoTest, unknownPackageNotes } from './point-to-go-test.ts';
-import { runsFor, runsOfOriginals, runsOfStandIns, withOriginals } from './runs-for.ts';
+import { runsFor, runsOfOriginals, withOriginals } from './runs-for.ts';
 import { expandScenarioFiles, submittedNote } from './scenarios/names.ts';
 import { originsFor } from './scenarios/origins.ts';
 import { settingsFor } from './settings.ts';
@@ -36,7 +36,7 @@ interface Choice {
 }
 
 type Setting = Pick<Plan, 'workspace' | 'settings'>;
-type Selection = Pick<Plan, 'tests'> & Partial<Pick<Plan, 'standIns' | 'notBegun' | 'notes'>>;
+type Selection = Pick<Plan, 'tests'> & Partial<Pick<Plan, 'notBegun' | 'notes'>>;
 
 const NAMES_MAX = 10;
 
@@ -59,7 +59,7 @@ export function makePlan(
   const { options, workspace } = choice;
   const setting = { workspace, settings: settingsFor(command, options, workspace) };
   const select = { test: forTest, ci: forCi, ui: forPage, list: forList }[command];
-  const { tests, standIns = [], notBegun = ALL_BEGUN, notes = [] } = select(choice, setting);
+  const { tests, notBegun = ALL_BEGUN, notes = [] } = select(choice, setting);
   const narrowing = command === 'ci' ? (options.assignment ?? workspace.config.ci.parts) : options.run;
   const isAll = typed.includes('all') || (typed.length === 0 && narrowing === undefined);
   const leftOut = isAll
@@ -70,7 +70,6 @@ export function makePlan(
   return {
     ...setting,
     tests,
-    standIns,
     notBegun,
     notes: [...ofHandouts, ...ofScenarios, ...leftOut, ...hiddenPartNotes(choice), ...notes],
   };
@@ -80,7 +79,7 @@ export function makePlan(
 export function replayPlan(run: PlannedRun, options: TestOptions, workspace: Workspace): Plan {
   const setting = { workspace, settings: settingsFor('replay', options, workspace) };
   const runs = seekingRaces([run], workspace.config.race, workspace.submission.goVersion);
-  return { ...setting, tests: plannedTests(runs, setting), standIns: [], notBegun: ALL_BEGUN, notes: [] };
+  return { ...setting, tests: plannedTests(runs, setting), notBegun: ALL_BEGUN, notes: [] };
 }
 
 /** Names are those of the year's course. If they mean nothing that a handout has, they are that handout's own names. */
@@ -189,8 +188,7 @@ function withHandoutTests(
   isRequired?: (test: LabTest) => boolean,
 ): Selection {
   const all = withOriginals(runs, runsOfOriginals(ports, setting), setting.workspace, names);
-  const standIns = runsOfStandIns(ports, setting);
-  return { tests: plannedTests(all, setting, isRequired), standIns: plannedTests(standIns, setting, isRequired) };
+  return { tests: plannedTests(all, setting, isRequired) };
 }
 
 /** A list has no search, and needs no Go. */

@@ -15,15 +15,12 @@ export interface Plan {
   readonly settings: Settings;
   /** In the order of the report. */
   readonly tests: readonly PlannedTest[];
-  /** The course's tests of MapReduce. They build slowly, so they join `tests` only if our versions do not build. */
-  readonly standIns: readonly PlannedTest[];
   readonly notBegun: NotBegun;
   /** Sentences about the tests that the plan leaves out. */
   readonly notes: readonly string[];
 }
 
 export interface PlannedTest {
-  /** A test of the handout has its ports. */
   readonly test: LabTest;
   /** The scheduler may leave out some of these, and add seeds. */
   readonly runs: readonly PlannedRun[];

@@ -29,16 +29,12 @@ export function runsFor(tests: readonly LabTest[], setting: Setting): PlannedRun
 }
 
 /** The runs of the handout's tests for which some ports stand. Unless seeds are chosen, the scheduler adds the further ones. */
-export function runsOfOriginals(
-  chosen: readonly PlannedRun[],
-  setting: Setting,
-  { buildsPlugins = false } = {},
-): PlannedRun[] {
+export function runsOfOriginals(chosen: readonly PlannedRun[], setting: Setting): PlannedRun[] {
   const { config } = setting.workspace;
   const { seeds, checksDeterminism } = setting.settings;
   if (!config.originals || checksDeterminism) return [];
   const { first, count = 1, graded = Array.from({ length: count }, (_, i) => first + i) } = seeds;
-  const originals = originalsFor(new Set(chosen.map(({ test }) => test)), config.course, buildsPlugins);
+  const originals = originalsFor(new Set(chosen.map(({ test }) => test)), config.course);
   const runs = withCompanions(originals.flatMap((test) => graded.map((seed) => ({ test, seed }))));
   return setting.settings.searches ? withHoldRuns(runs, () => 1) : runs;
 }
@@ -68,23 +64,16 @@ export function withOriginals(
   ];
 }
 
-/** The further runs of the handout's tests that are needed if these ports do not build. */
-export function runsOfStandIns(chosen: readonly PlannedRun[], setting: Setting): PlannedRun[] {
-  const usual = new Set(runsOfOriginals(chosen, setting).map(({ test }) => test));
-  return runsOfOriginals(chosen, setting, { buildsPlugins: true }).filter(({ test }) => !usual.has(test));
-}
-
 /** A name of a port also means its original. An original without a port is meant by all ports of its lab and part. */
-function originalsFor(chosen: ReadonlySet<LabTest>, course: Course, buildsPlugins: boolean): LabTest[] {
+function originalsFor(chosen: ReadonlySet<LabTest>, course: Course): LabTest[] {
   const isChosen = (test: LabTest) => chosen.has(test);
   return [...new Set([...chosen].filter(isPort).map(({ id }) => partOf(id)))].flatMap((part) => {
     const ofPart = testsOf(course, part).filter(isPort);
     return (course.unlisted ?? []).filter((test) => {
       const { id, original, entry, lab, ports = [] } = test;
       if (original === undefined || partOf(id) !== part || isChosen(test)) return false;
-      // Plugins are built only for somebody who has named single tests, or for whom our versions do not build.
-      if (original.needsPlugins && ((!buildsPlugins && ofPart.every(isChosen)) || entry.machine !== 'native'))
-        return false;
+      // Plugins are built only for somebody who has named single tests.
+      if (original.needsPlugins && (ofPart.every(isChosen) || entry.machine !== 'native')) return false;
       if (ports.length > 0) return ports.some(isChosen);
       return ofPart.every((port) => isChosen(port) || port.isChallenge || port.entry !== lab);
     });

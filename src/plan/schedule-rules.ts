@@ -14,6 +14,8 @@ export interface CommandRules extends ScheduleRules {
 interface Request {
   command: PlanCommand;
   seeds: Seeds;
+  /** True if the runs that cost no points are wanted, too. */
+  searches: boolean;
   bail: boolean | undefined;
   /** True if somebody waits for a report of several runs, and no program reads their verdicts. */
   isOnlyForPeople: boolean;
@@ -23,18 +25,17 @@ interface Request {
 
 /** What a command asks of the scheduler. No rule changes the runs that count for points, but a failure may make some needless. */
 export function rulesFor(
-  { command, seeds, bail, isOnlyForPeople, keepsOrder }: Request,
+  { command, seeds, searches, bail, isOnlyForPeople, keepsOrder }: Request,
   { config }: Workspace,
 ): CommandRules {
   const hasUsualSeeds = seeds.count === undefined;
-  const addsSeeds = hasUsualSeeds && config.grade.seeds === undefined;
+  const mayAddSeeds = hasUsualSeeds && config.grade.seeds === undefined;
   const hasFreeOrder = !keepsOrder && !bail;
   const usesHistory = command !== 'ci' && hasFreeOrder;
   const isAwaited = command !== 'ci' && hasUsualSeeds && isOnlyForPeople;
   const stopsEarly = command === 'test' && isAwaited && bail === undefined && isInteractive();
   return {
-    addsSeeds,
-    settlesDoubts: addsSeeds && command !== 'ci',
+    addsSeeds: mayAddSeeds ? (searches ? 'to all' : 'to failing') : undefined,
     seeksLuck: hasUsualSeeds && hasFreeOrder,
     // Where nobody has asked for a number of seeds, nobody waits for them either, unless they may still earn points.
     endsAtLimits: command === 'ui' || (hasUsualSeeds && config.grade.rule.kind === 'all'),

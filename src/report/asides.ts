@@ -18,11 +18,10 @@ type Run = Asides & { failure?: Explained | null; courseFailure?: Explained; fin
 
 /** The asides of a run, one sentence each. */
 export function asidesOf(run: Run): string[] {
-  const { skip, realClock, lack, unlistedTests, noVerdict, whyNoPort } = run;
+  const { skip, realClock, lack, unlistedTests, noVerdict } = run;
   const asides = [
     skip && SKIPS[skip],
     noVerdict && `labs could not judge a run, so use \`go test\`: ${noVerdict}`,
-    whyNoPort && `our tests cannot run, so the course’s tests decide: ${whyNoPort}`,
     realClock && `the real clock decided the run, so it cannot be replayed: ${realClock}`,
     lack &&
       `the test used ${lack}, which the ${realClock ? 'sandbox' : 'WebAssembly machine'} lacks, so \`go test\` may give another result`,

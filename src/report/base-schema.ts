@@ -25,11 +25,7 @@ const test = z.strictObject({
 /** What `labs ci --base` adds to a report. */
 export const baseSchema = z.strictObject({
   commit: z.string(),
-  tests: z
-    .array(test)
-    .describe(
-      'The required tests that fail, even if plain Go does not confirm that. A failing test of the handout stands for its ports.',
-    ),
+  tests: z.array(test).describe('The required tests that fail, even if plain Go does not confirm that.'),
   weakened: z.array(z.string()).describe('A sentence for each rule of the base that the change would weaken.'),
 });
 

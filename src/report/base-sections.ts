@@ -56,7 +56,7 @@ export function countsText({ change, base, isNewlyRequired }: ComparedTest): str
 
 /** The compared tests that fail through a cause, the newly failing ones first. */
 export function comparedIn(cause: Cause, { base }: ReportDocument): ComparedTest[] {
-  const ids = cause.severity === 'error' ? cause.outcomes.flatMap(({ id, shown }) => [id, shown.portOf]) : [];
+  const ids = cause.severity === 'error' ? cause.outcomes.map(({ id }) => id) : [];
   const tests = base?.tests.filter(({ id }) => ids.includes(id)) ?? [];
   return Object.keys(AGE_TITLES).flatMap((age) => tests.filter((test) => test.age === age));
 }

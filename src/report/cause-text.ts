@@ -5,7 +5,6 @@ import { fitScreen, type Paragraph } from '../base/fit-screen.ts';
 import { shownLine } from '../base/shown-text.ts';
 import { wrapText } from '../base/wrap-text.ts';
 import { belowHeadline, headlineOf } from '../execution/go-test/headline-of.ts';
-import { joinToken } from '../execution/token.ts';
 import { placesIn } from '../submission/stack-map.ts';
 import { hasRunLines } from '../testkit/lab-test/excerpt.ts';
 import { wasStopped } from '../testkit/lab-test/only-repeats.ts';
@@ -66,7 +65,6 @@ const HINT_ORDERS = { advice: 0.4, step: 9 } as const;
 const BLANK_ORDER = 4;
 /** The further lines of a row come after the code that is nearest to the subjects. */
 const FURTHER_LINES_ORDER = 4;
-const COURSE_LABEL = 'the course’s test fails:';
 
 /** `raft.go:41:2: error: …`, as a compiler writes it. Editors need it on one line, so only a window breaks it. */
 export function causeHeading(cause: Cause, paint: ChalkInstance, columns?: number, aside = ''): string {
@@ -103,7 +101,7 @@ export function causeParagraphs(cause: Cause, style: CauseStyle, isFitted: boole
   const quoted = withStep(codeIn(cause.failure));
   const code = codeParagraphs(quoted, { paint, columns, isFitted });
   const seen = quoted.excerpts.filter((each) => each.certainty !== 'guess' || hasRunLines([each]));
-  const facts = new Map(ownRows(cause));
+  const facts = new Map(causeRows(cause));
   // General advice says nothing about this run, so it stands in only where nothing was seen. But a stricter test was
   // written for the very mistakes that it names.
   const keepsAdvice = seen.length === 0 || (cause.run.suite === 'extra' && rootCause?.place === undefined);
@@ -139,7 +137,6 @@ export function causeParagraphs(cause: Cause, style: CauseStyle, isFitted: boole
     return rowParagraphs(name, lines, { paint, linesMax: Math.max(linesMax, most), order });
   });
   return [
-    ...courseParagraphs(cause, paint),
     { head: '', text: causeHeading(cause, paint), indent: 2, rank: 'verdict', rowsMax: HEADING_ROWS_MAX },
     ...waits
       .slice(0, seen.length === 0 ? WAITS_MAX : 1)
@@ -193,42 +190,8 @@ function rowParagraphs(
   return paragraphs;
 }
 
-/** The failure of the course's own test, above the lines that another run adds to it. */
-function courseParagraphs(cause: Cause, paint: ChalkInstance): Paragraph[] {
-  if (cause.severity !== 'error' || cause.course === undefined) return [];
-  const { failure } = cause.course;
-  const { mistake, rule } = failure.rootCause ?? {};
-  const row = (name: string, text = '') =>
-    rowParagraphs(name, text.split('\n').filter(Boolean), { paint, linesMax: ROW_LINES_MAX });
-  return [
-    {
-      head: '',
-      text: `${paint.red.bold(COURSE_LABEL)} ${shownLine(failure.message, 240)}`,
-      indent: 2,
-      rank: 'verdict',
-    },
-    ...row('step', rule === cause.failure.rootCause?.rule ? '' : mistake),
-    ...row('where', testersPlaces(failure)),
-    { head: '', text: paint.dim(`The rest is from ${otherRunText(cause)}:`), rank: 'verdict' },
-  ];
-}
-
-function otherRunText({ run }: Cause): string {
-  return `another run, ${run.portOf === undefined ? joinToken(run) : 'our version of this test'}`;
-}
-
-/** The facts below a cause's source lines on a page. */
+/** The facts below a cause's source lines. */
 export function causeRows(cause: Cause): Fact[] {
-  if (cause.severity !== 'error' || cause.course === undefined) return ownRows(cause);
-  const { run, failure } = cause.course;
-  return [
-    ['course', `${testName(run)} fails: ${failure.message}\n${testersPlaces(failure)}`],
-    ['run', `everything else here is from ${otherRunText(cause)}`],
-    ...ownRows(cause),
-  ];
-}
-
-function ownRows(cause: Cause): Fact[] {
   const { rootCause, kind, message, expected, actual, shortRun, conditions, layer, hint, scenario } = cause.failure;
   const isOriginal = cause.failure.property === TEST_PASSES;
   const isRepeated = isOriginal && shownLine(headlineOf(actual)).startsWith(message.slice(0, HEADLINE_CHARS));
@@ -284,13 +247,12 @@ function failsText(cause: Extract<Cause, { severity: 'error' }>): string {
   if (first === undefined) return '';
   const { id, shown, passed, failedSeeds, verdict } = first;
   const isOfCourse = failsCourse.includes(id);
-  const isOurs = shown.suite === 'course' && !isOfCourse && verdict === 'failed';
+  const isStricter = shown.suite === 'course' && !isOfCourse && verdict === 'failed' && shown.portOf === undefined;
   const name = testName(shown);
-  const ours = shown.portOf === undefined ? `${name} in a stricter run` : `our version of ${name}`;
   // The course's verdict has counted its runs.
   const some = passed > 0 && !isOfCourse ? ` (${failedSeeds.length} of ${passed + failedSeeds.length} runs)` : '';
   const more = outcomes.length > 1 ? ` and ${testsText(outcomes.length - 1, 'more ')}` : '';
-  return `${isOurs && shown.goName !== undefined ? ours : name}${failsWithHolds(shown) ? ' with pauses' : some}${more}; ${costText(outcomes)}`;
+  return `${isStricter && shown.goName !== undefined ? `${name} in a stricter run` : name}${failsWithHolds(shown) ? ' with pauses' : some}${more}; ${costText(outcomes)}`;
 }
 
 function testsText(count: number, kind = ''): string {

@@ -1,10 +1,8 @@
 import { known } from '../base/assert.ts';
 import { compareRanks } from '../base/compare-ranks.ts';
-import { placesIn } from '../submission/stack-map.ts';
-import { PANIC_TITLE } from '../testkit/lab-test/test-run.ts';
 import type { FailureReport, FindingReport, ReportDocument, TestReport } from './document.ts';
 import { findingsOf, testsOf } from './findings.ts';
-import { type JudgedTest, judge } from './judgement.ts';
+import { judge } from './judgement.ts';
 import { type Failing, groupByError, repeatsError } from './same-error.ts';
 import { outcomesOf, type TestOutcome } from './test-outcome.ts';
 import { passesCourse } from './verdicts.ts';
@@ -20,8 +18,6 @@ export type Cause = {
       outcomes: TestOutcome[];
       /** The ids of those of them that fail by the course's verdict; undefined if none does. */
       failsCourse: string[] | undefined;
-      /** The failure of the course's own test, if `run` is another run that adds lines to it. */
-      course?: Pick<Failed, 'run' | 'failure'> | undefined;
     }
   /** `tests` are the ids of the tests that have met it, beginning with that of `run`. */
   | { severity: 'warning'; failure: FindingReport; tests: string[] }
@@ -41,33 +37,31 @@ export function causesOf(document: ReportDocument): Cause[] {
     Number(!failsCourse || failure !== leadOf(run)),
     Number((shown.suite !== undefined && passesCourse(shown)) || failure !== leadOf(run)),
     parts.indexOf(part),
-    // The faults of the handout's tests are unknown, so these keep their order, and their ports with them.
+    // The faults of the handout's tests are unknown, so these keep their order.
     hasHandout && failsCourse ? 0 : (run.faultCount ?? 0),
   ];
   // Each failure of a search has a cause of its own, as far as the search can tell.
   const runsOf = ({ id, shown }: TestOutcome) =>
     id.endsWith('/search') ? runs.filter((run) => run.id === id) : [shown];
-  const all: Failed[] = outcomes.flatMap((outcome) =>
+  const failingCourse = new Set(
+    judge(document).tests.flatMap(({ id, course }) => (course?.verdict === 'failed' ? id : [])),
+  );
+  const failed: Failed[] = outcomes.flatMap((outcome) =>
     runsOf(outcome).flatMap((run) =>
-      [run.courseFailure, run.failure].flatMap((failure) =>
-        failure ? { outcome, run, failure, failsCourse: false } : [],
-      ),
+      [run.courseFailure, run.failure].flatMap((failure) => {
+        const isLeading = failure === leadOf(run) || failure === run.courseFailure;
+        return failure ? { outcome, run, failure, failsCourse: isLeading && failingCourse.has(outcome.id) } : [];
+      }),
     ),
   );
-  const failed = judge(document)
-    .tests.filter(({ course }) => course?.verdict === 'failed')
-    .reduce(withCourseFailure, all)
-    .sort((a, b) => compareRanks(rankOf(a), rankOf(b)));
+  failed.sort((a, b) => compareRanks(rankOf(a), rankOf(b)));
   const errors = groupByError(failed).map((group): Cause => {
     const clearest = clearestOf(group);
     const { outcome, run, failure } = clearest;
-    const failing = [clearest, ...group].filter((each) => each.failsCourse);
-    const original = failing.map((each) => each.original ?? each).find(isOfHandout);
-    const course = original === clearest ? undefined : original;
     const others = group.map((each) => each.outcome).filter((each) => each !== outcome);
     const ofCourse = group.flatMap((each) => (each.failsCourse ? each.outcome.id : []));
     const failsCourse = ofCourse.length > 0 ? ofCourse : undefined;
-    return { severity: 'error', run, failure, outcomes: [outcome, ...new Set(others)], failsCourse, course };
+    return { severity: 'error', run, failure, outcomes: [outcome, ...new Set(others)], failsCourse };
   });
   const warnings = findingsOf(runs)
     .filter((group) => !group.some((warning) => failed.some((error) => repeatsError(warning, error))))
@@ -76,29 +70,6 @@ export function causesOf(document: ReportDocument): Cause[] {
       return { severity: 'warning', ...clearest, tests: testsOf(clearest, group) };
     });
   return [...errors, ...warnings];
-}
-
-/**
- * Marks the failures of a test that fails by the course's verdict. The handout's test and a port with the same symptom become one
- * failure, which has the port's points. A port with another symptom remains an error of its own.
- */
-function withCourseFailure(all: readonly Failed[], { id, course }: JudgedTest): Failed[] {
-  const original = all.find((each) => each.outcome.id === id && isOfHandout(each));
-  const leads = all.filter(({ run, failure }) => failure === leadOf(run) || failure === run.courseFailure);
-  const ports = leads.filter(
-    ({ run }) => original && course?.failingPorts.includes(run.id) && hasSameSymptom(original.failure, run),
-  );
-  return all.flatMap((each) => {
-    if (each === original && ports.length > 0) return [];
-    if (original === undefined || !ports.includes(each))
-      return each.outcome.id === id && leads.includes(each) ? { ...each, failsCourse: true } : each;
-    const shown = knowsMore(each.failure, original.failure) ? { ...each, original } : original;
-    return { ...shown, outcome: each.outcome, failsCourse: true };
-  });
-}
-
-function isOfHandout({ run }: Failed): boolean {
-  return run.suite === 'handout';
 }
 
 /** The failure of a run to fix first: that of the course's tester, unless only the earlier one of a stricter check has a proof. */
@@ -129,8 +100,6 @@ interface Failed {
   run: TestReport;
   failure: FailureReport;
   failsCourse: boolean;
-  /** The failure of the handout's test to which this one of its port adds lines. */
-  original?: Failed;
 }
 
 type Member = Failing & { run: TestReport; failsCourse?: boolean };
@@ -149,45 +118,4 @@ function clearestOf<Each extends Member>(group: readonly Each[]): Each {
     rootCause?.isExamined && !rootCause.place ? run.events : Number.MAX_SAFE_INTEGER,
   ];
   return known(group.toSorted((a, b) => compareRanks(rankOf(a), rankOf(b)))[0], 'member of a group');
-}
-
-/**
- * Tells whether the run of a port fails as the handout's test does. The tester's message is free text. So where its run shows
- * nothing more, any failed check of the port counts, but no crash and no deadlock, which that run would have shown.
- */
-function hasSameSymptom(original: FailureReport, { failure, courseFailure }: TestReport): boolean {
-  return [failure, courseFailure].some((port) => port && isAlike(original, port));
-}
-
-function isAlike(original: FailureReport, port: FailureReport): boolean {
-  // Code may build with the course's tester, but not with ours.
-  if (original.kind === 'build' || port.kind === 'build') return original.kind === port.kind;
-  if (hasOwnStack(original) || hasOwnStack(port)) {
-    const [innermost] = linesOf(port);
-    return innermost !== undefined && linesOf(original).includes(innermost);
-  }
-  const { rule, place, breaks, isExamined } = original.rootCause ?? {};
-  if (rule !== undefined && rule === port.rootCause?.rule) return true;
-  // Without statements, a run may show only a later step of the same mistake. An examined one has its own proof.
-  if ((place ?? (isExamined && rule)) !== undefined && port.rootCause?.rule !== undefined) return false;
-  const hangs = port.kind === 'liveness' || port.cause === 'repeats';
-  if (original.kind === 'liveness') return hangs;
-  return breaks === undefined || hangs === (breaks === 'liveness');
-}
-
-/** The panic of a server's process reaches the tester as a failed check. */
-function hasOwnStack({ kind, cause, stack }: FailureReport): boolean {
-  return kind === 'crash' || cause === 'deadlock' || stack.includes(PANIC_TITLE);
-}
-
-function linesOf({ stack }: FailureReport): string[] {
-  return placesIn(stack.join('\n')).map(({ file, line }) => `${file}:${line}`);
-}
-
-/** Tells whether the failure of a port adds something to that of the handout's test. */
-function knowsMore(port: FailureReport, original: FailureReport): boolean {
-  const { place, mistake } = original.rootCause ?? {};
-  if (original.kind === 'build') return false;
-  if (mistake !== undefined) return place === undefined && port.rootCause?.place !== undefined;
-  return place === undefined || port.rootCause?.mistake !== undefined;
 }

@@ -16,10 +16,9 @@ export interface NextStep {
   purpose: string;
 }
 
-/** True if there are no points, or all belong to tests of ours that could not run. A score of 0 would then say nothing about the code. */
+/** True if no test has points. A score of 0 would then say nothing about the code. */
 export function lacksScore(parts: readonly PartReport[]): boolean {
-  const scored = parts.flatMap(({ tests }) => tests.filter(({ points }) => points > 0));
-  return scored.every(({ skipReason }) => skipReason === 'no-port');
+  return parts.every(({ tests }) => tests.every(({ points }) => points === 0));
 }
 
 /** The last line of a report for people. Scripts read it from a pipe, so its form never changes there, and a bonus has a line above it. */
@@ -49,10 +48,10 @@ export function whole(text: string): Paragraph {
 
 /** The warning that the course's tester passes a test only by luck. */
 export function luckText(run: TestReport, paint: ChalkInstance, terminal?: Terminal): string[] {
-  const { luck, portOf } = run;
+  const { luck } = run;
   if (luck === undefined) return [];
   const { failing, seeds, replay } = luck;
-  const sentence = `${portOf ? 'our version of ' : ''}${testName(run)} passed by luck: the course’s checks fail in ${failing.length} of ${seeds} more seeds`;
+  const sentence = `${testName(run)} passed by luck: the course’s checks fail in ${failing.length} of ${seeds} more seeds`;
   const heading = paint.yellow.bold(wrapText('', sentence, terminal?.columns));
   return [`${heading}\n  ${paint.dim('replay'.padEnd(10))} ${asTyped(replay, terminal)}`];
 }
@@ -136,11 +135,11 @@ function stopVerdict(tests: readonly JudgedTest[], first: Cause | undefined): St
   const shown = first?.severity === 'error' ? tests.find(({ runs }) => runs.includes(first.run)) : undefined;
   if (first === undefined || shown === undefined)
     return { state: 'open', wordings: [`${passing ?? 'no test has ended'}.`] };
-  const error = errorText(first, shown.name);
+  const error = errorText(first, shown);
   const isUnmade = counted.tests.every(({ verdict, isCutShort }) => verdict === 'skipped' && isCutShort);
   const outlook = isUnmade ? [`${error}. With --no-bail, ${counted.all} run, too.`] : [];
   const isNamed = counted.tests.length === 1 && counted.tests[0]?.name === shown.name;
-  const contrast = isNamed ? errorText(first, 'it') : error;
+  const contrast = isNamed ? errorText(first, shown, 'it') : error;
   return {
     state: labelOf(first) === 'error' ? 'failed' : 'open',
     wordings: passing === undefined ? [...outlook, `${error}.`] : [`${passing}, but ${contrast}.`, `${error}.`],
@@ -148,12 +147,10 @@ function stopVerdict(tests: readonly JudgedTest[], first: Cause | undefined): St
 }
 
 function countedOf(tests: readonly JudgedTest[]): Counted {
-  // The ports of one long test share its name.
-  const nameOf = ({ id, name }: JudgedTest) => (tests.filter((each) => each.name === name).length > 1 ? id : name);
-  const ofCourse = tests.flatMap((test) => (test.course ? { ...test.course, name: nameOf(test) } : []));
+  const ofCourse = tests.flatMap((test) => (test.course ? { ...test.course, name: test.name } : []));
   return ofCourse.length > 0
     ? { all: `the course’s ${ofCourse.length} tests`, tests: ofCourse }
-    : { all: `the ${tests.length} tests`, tests: tests.map((test) => ({ ...test, name: nameOf(test) })) };
+    : { all: `the ${tests.length} tests`, tests: [...tests] };
 }
 
 /** `2 of the course’s 8 tests fail: TestA and TestB.`, and when the other tests will run. */
@@ -198,12 +195,12 @@ function passingText({ all, tests }: Counted): string | undefined {
 }
 
 /** What has become of the run that an error shows, although none of the course's tests fails. */
-function errorText(cause: Cause, name: string): string {
+function errorText(cause: Cause, test: JudgedTest, name: string = test.name): string {
   const { run } = cause;
   if (labelOf(cause) === 'note') return `labs could not judge ${name}`;
   if (run.isScenario) return `the scenario ${run.id} fails`;
   if (run.suite === 'extra') return `our stricter test ${run.id} fails`;
   if (failsWithHolds(run)) return `${name} fails if a goroutine pauses at a bad moment`;
-  if (run.portOf !== undefined) return `our version of ${name} fails`;
+  if (run.suite === 'course' && test.course === undefined) return `our test ${run.id} fails`;
   return `${name} fails ${run.strategy === undefined ? 'one of our stricter checks' : 'with another order of events'}`;
 }

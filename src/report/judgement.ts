@@ -6,9 +6,8 @@ import { VERDICTS, type Verdict, verdictOn, withoutOutranked } from '../verdict/
 import type { TestReport } from './schema.ts';
 import { testName } from './test-name.ts';
 
-/** One test as a student counts it. A test of the handout and its port are one. */
+/** One test with all its runs. */
 export interface JudgedTest {
-  /** The id of the handout's test, if that is among the runs. */
   id: string;
   /** The name by which people know the test. */
   name: string;
@@ -28,11 +27,8 @@ export interface CourseVerdict {
   /** The runs that were made and judged, and those of them that fail. */
   runs: readonly TestReport[];
   failures: readonly TestReport[];
-  /** True while a run is still to come that may fail the test, or get it more seeds. */
   isPending: boolean;
   isCutShort: boolean;
-  /** The ids of the ports that fail by the course's checks. */
-  failingPorts: readonly string[];
 }
 
 export interface Judgement {
@@ -46,7 +42,7 @@ export interface Judgement {
 export function judge({ parts }: { parts: readonly { tests: readonly TestReport[] }[] }): Judgement {
   const runs = parts.flatMap((part) => part.tests);
   const withHandout = new Set(runs.flatMap(({ id, suite }) => (suite === 'handout' ? partOf(id) : [])));
-  const tests = groupsOf(runs, ({ id, portOf }) => portOf ?? id).map((own) =>
+  const tests = groupsOf(runs, ({ id }) => id).map((own) =>
     judgeTest(own, withHandout.has(partOf(own[0].id)) ? 'handout' : 'course'),
   );
   const count = (...verdicts: Verdict[]) => tests.filter(({ verdict }) => verdicts.includes(verdict)).length;
@@ -57,14 +53,14 @@ export function judge({ parts }: { parts: readonly { tests: readonly TestReport[
   };
 }
 
-/** What a test adds to the exit code. One without any run is undecided, unless it is ours and the course's tests decide instead. */
+/** What a test adds to the exit code. One without any run is undecided, unless a ruling has left the verdict to our tests. */
 function statusesOf({ runs }: JudgedTest): TestReport['status'][] {
   if (runs.some(({ skipReason }) => skipReason === 'not-begun')) return ['failed'];
   if (runs.some(wasMade))
     return withoutOutranked(runs)
       .filter(wasMade)
       .map(({ status }) => status);
-  return runs.every(({ skipReason }) => skipReason === 'no-port') ? [] : ['inconclusive'];
+  return runs.every(({ noVerdict }) => noVerdict !== undefined) ? [] : ['inconclusive'];
 }
 
 function wasMade({ status }: Pick<TestReport, 'status'>): boolean {
@@ -73,12 +69,12 @@ function wasMade({ status }: Pick<TestReport, 'status'>): boolean {
 
 /** @param deciding the suite that gives the course's verdict in this part. */
 function judgeTest(runs: readonly [TestReport, ...TestReport[]], deciding: TestReport['suite']): JudgedTest {
-  const named = runs.find(({ suite }) => suite === 'handout') ?? runs[0];
+  const [first] = runs;
   const course = judgeForCourse(runs, deciding);
   const verdict = tallied(withoutOutranked(runs), ({ status }) => status);
   return {
-    id: named.id,
-    name: testName(named),
+    id: first.id,
+    name: testName(first),
     runs,
     course,
     verdict,
@@ -101,18 +97,14 @@ function isMissed({ skipReason }: TestReport): boolean {
 function judgeForCourse(all: readonly TestReport[], deciding: TestReport['suite']): CourseVerdict | undefined {
   const verdictOf = ({ courseStatus = 'skipped' }: TestReport) => VERDICTS[courseStatus];
   // The course has no say on a run with another order of messages or goroutines.
-  const plain = all.filter(({ courseStatus }) => courseStatus !== undefined);
-  const runs = plain.filter(({ suite }) => suite === deciding);
+  const runs = all.filter(({ suite, courseStatus }) => suite === deciding && courseStatus !== undefined);
   if (runs.length === 0) return undefined;
   return {
     verdict: tallied(runs, ({ courseStatus = 'skipped' }) => courseStatus),
     runs: runs.filter((run) => verdictOf(run) !== 'skipped'),
     failures: runs.filter((run) => verdictOf(run) === 'failed'),
-    isPending: plain.some(({ skipReason }) => skipReason === 'pending'),
+    isPending: runs.some(({ skipReason }) => skipReason === 'pending'),
     isCutShort: runs.some(isMissed),
-    failingPorts: [
-      ...new Set(plain.flatMap((run) => (run.suite !== deciding && verdictOf(run) === 'failed' ? run.id : []))),
-    ],
   };
 }
 

@@ -60,7 +60,7 @@ export function markedText(test: TestOutcome, { stubs }: ReportFacts): string {
  * @param isGo true for code in Go, whose author knows the functions even if only our ports were graded.
  */
 export function kindOf({ shown, isFurtherFailure }: TestOutcome, isGo = false): string {
-  const name = (isGo && shown.goName) || testName(shown);
+  const name = ((isGo || shown.portOf !== undefined) && shown.goName) || testName(shown);
   const word = isFurtherFailure ? 'stricter check' : name === shown.id ? kindWord(shown) : name;
   return word ? ` [${word}]` : '';
 }

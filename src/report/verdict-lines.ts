@@ -3,8 +3,9 @@ import { groupBy } from '../base/group-by.ts';
 import { shownLine } from '../base/shown-text.ts';
 import type { Verdict } from '../verdict/points.ts';
 import { type Cause, labelOf } from './causes.ts';
-import type { PartReport } from './document.ts';
+import type { PartReport, TestReport } from './document.ts';
 import { type CourseVerdict, failsWithHolds, type JudgedTest, judge } from './judgement.ts';
+import { passesCourse } from './verdicts.ts';
 
 /** One answer about a part. The terminal, `labs ui` and the summary for CI all show these. */
 export interface VerdictLine {
@@ -49,22 +50,25 @@ export function verdictLines(parts: readonly PartReport[], causes: readonly Caus
 function linesOf(parts: readonly PartReport[], causes: readonly Cause[], shown?: Cause): VerdictLine[] {
   const { tests } = judge({ parts });
   if (tests.every(({ runs }) => runs[0]?.suite === undefined)) return countLine('tests', tests);
-  const ofCourse = tests.filter((test): test is CourseTest => test.course !== undefined);
+  const ofCourse = tests.filter(isOfCourse);
   const others = tests.filter(({ course }) => course === undefined);
-  // A port whose test the handout lacks is no stricter test.
   const ours = countLine(
-    others.every(({ runs }) => runs[0]?.suite === 'extra') ? 'our stricter tests' : 'our other tests',
+    others.every(({ runs }) => runs[0]?.suite === 'extra') ? 'our stricter tests' : 'our tests',
     others,
   );
   const differing = ofCourse.filter(
     ({ verdict, course }) => verdict !== course.verdict && !(course.isPending && course.verdict === 'skipped'),
   );
-  const found = foundText(parts, ofCourse, causes);
+  const found = foundText(parts, tests, causes);
   const [text, ...details] = [...found, ...differences(differing), ...ours.map((line) => line.text)];
   const hasFailure = found.length > 0 || ours[0]?.state === 'failed' || differing.some(isRed);
   const isOpen = ours[0]?.state !== 'passed' || differing.length > 0 || tests.some(({ isPending }) => isPending);
   const state = hasFailure ? 'failed' : isOpen ? 'open' : 'passed';
   return [...courseLine(ofCourse, shown), ...(text === undefined ? [] : [{ state, text, details } as const])];
+}
+
+function isOfCourse(test: JudgedTest): test is CourseTest {
+  return test.course !== undefined;
 }
 
 function isRed({ verdict }: Counted): boolean {
@@ -121,19 +125,14 @@ function runsText(tests: readonly Counted[], arePassing: boolean): string {
 
 /** `TestBackup3B fails 3 of 4 runs: one(5) failed to reach agreement`. Only the course's own tester is quoted. */
 function failureDetails(tests: readonly CourseTest[], shown?: Cause): string[] {
-  // The ports of one long test share its name.
-  const isShared = (test: CourseTest) => tests.some((other) => other !== test && other.name === test.name);
-  const failing = tests
-    .filter(({ course }) => course.verdict === 'failed')
-    .map((test) => (isShared(test) ? { ...test, name: test.id } : test));
+  const failing = tests.filter(({ course }) => course.verdict === 'failed');
   const room = failing.length > DETAILS_MAX ? DETAILS_MAX - 1 : DETAILS_MAX;
   const told = failing.slice(0, room);
   const others = failing.slice(told.length).map(({ name }) => name);
-  const shownFailure = (shown?.severity === 'error' && shown.course?.failure) || shown?.failure;
   const lines = told.map(({ name, course: { runs, failures } }) => {
     const count = runs.length === 1 ? 'fails its one run' : `fails ${failures.length} of ${runs.length} runs`;
     const message = failures[0]?.suite === 'handout' ? failures[0].failure?.message : '';
-    return `${name} ${count}${message && message !== shownFailure?.message ? `: ${shownLine(message, MESSAGE_CHARS_MAX)}` : ''}`;
+    return `${name} ${count}${message && message !== shown?.failure.message ? `: ${shownLine(message, MESSAGE_CHARS_MAX)}` : ''}`;
   });
   return others.length === 0 ? lines : [...lines, `also failing: ${firstNames(others, 2).join(', ')}`];
 }
@@ -152,19 +151,18 @@ function differenceText({ course, verdict, runs }: CourseTest, count: number): s
   const fail = word('fails', 'fail');
   if (course.verdict === 'passed' && runs.some(failsWithHolds))
     return `${count} of the course’s tests ${fail} if a goroutine pauses at a bad moment`;
-  if (course.verdict === 'passed' && verdict === 'failed' && course.failingPorts.length === 0)
+  if (course.verdict === 'passed' && verdict === 'failed')
     return `${count} ${tests} ${pass} the course’s checks and ${fail} our stricter ones`;
   const kind = { passed: 'passing', failed: 'failing', undecided: 'unjudged', skipped: 'skipped' }[course.verdict];
-  if (verdict === 'failed' && course.failingPorts.length === 0)
-    return `${count} ${kind} ${tests} ${fail} our stricter checks`;
+  if (verdict === 'failed') return `${count} ${kind} ${tests} ${fail} our stricter checks`;
   const stopped = `${word('was', 'were')} stopped, which counts as skipped`;
-  const result = { passed: pass, failed: fail, undecided: 'could not be judged', skipped: stopped }[verdict];
-  if (runs.every(({ portOf }) => portOf === undefined)) return `${count} ${kind} ${tests} ${result} in a further run`;
-  return `our ${word('version', 'versions')} of ${count} ${kind} ${tests} ${result}`;
+  const result = { passed: pass, undecided: 'could not be judged', skipped: stopped }[verdict];
+  return `${count} ${kind} ${tests} ${result} in a further run`;
 }
 
 /** The bugs that only labs has found. While the course's tests fail, any further error may come from the same bug. */
-function foundText(parts: readonly PartReport[], ofCourse: readonly CourseTest[], causes: readonly Cause[]): string[] {
+function foundText(parts: readonly PartReport[], tests: readonly JudgedTest[], causes: readonly Cause[]): string[] {
+  const ofCourse = tests.filter(isOfCourse);
   const errors = causes.flatMap((cause) => (cause.severity === 'error' && labelOf(cause) === 'error' ? cause : []));
   const found = errors.filter(({ outcomes }) => outcomes.some(({ part }) => parts.some(({ id }) => id === part)));
   const hasCourseFailed = errors.some(({ failsCourse }) => failsCourse) || ofCourse.some(({ course }) => isRed(course));
@@ -172,14 +170,12 @@ function foundText(parts: readonly PartReport[], ofCourse: readonly CourseTest[]
   // One bug may break several rules.
   const bugs = found.length === 1 ? '1 bug' : `${found.length} errors`;
   if (ofCourse.length === 0) return [`labs found ${bugs} with its stricter tests`];
-  // A port that fails by the course's own checks shows that the course's test can fail, too.
-  const isMissed = ofCourse.every(
-    ({ course, runs }) =>
-      course.verdict === 'passed' &&
-      !course.isPending &&
-      !course.isCutShort &&
-      course.failingPorts.length === 0 &&
-      !runs.some((run) => run.luck || failsWithHolds(run)),
+  const hasPassed = ofCourse.every(
+    ({ course }) => course.verdict === 'passed' && !course.isPending && !course.isCutShort,
   );
+  // If one of our versions fails by the course's own checks, the course's test can fail, too.
+  const showsRisk = (run: TestReport) =>
+    run.luck || failsWithHolds(run) || (run.failure !== null && !passesCourse(run));
+  const isMissed = hasPassed && !tests.some(({ runs }) => runs.some(showsRisk));
   return [`labs found ${bugs}, which the course’s tests ${isMissed ? 'miss' : 'may find, too'}`];
 }

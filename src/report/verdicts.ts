@@ -4,10 +4,8 @@ import type { TestReport, Verdicts } from './schema.ts';
 /** The counts for programs, which have each suite by itself; undefined if the course does not tell its own tests from ours. */
 export function suiteCounts(runs: readonly TestReport[], year: number | undefined): Verdicts | undefined {
   if (!runs.some(({ suite }) => suite !== undefined)) return undefined;
-  const testsOf = (wanted: TestReport['suite']) => {
-    const tests = runs.flatMap(({ portOf: _, ...run }) => (run.suite === wanted ? run : []));
-    return judge({ parts: [{ tests }] }).tests;
-  };
+  const testsOf = (wanted: TestReport['suite']) =>
+    judge({ parts: [{ tests: runs.filter(({ suite }) => suite === wanted) }] }).tests;
   const passes = ({ course }: JudgedTest) => course === undefined || course.verdict === 'passed';
   const count = (tests: readonly JudgedTest[], holds = passes) => ({
     passed: tests.filter(holds).length,

@@ -18,7 +18,6 @@ import { concernsOneLab, judgeUnbuilt } from '../verdict/build-errors.ts';
 import type { FinishedRun, PlannedRun } from '../verdict/run-result.ts';
 import { judgeOriginalRun } from '../verdict/run-rulings.ts';
 import { loadCode } from './load-code.ts';
-import { noPortResult, standsInFor } from './stand-ins.ts';
 
 type Tools = Pick<LoadOptions, 'sandbox' | 'compile' | 'signal'>;
 
@@ -59,23 +58,21 @@ export class Builds {
   async noteError({ test }: PlannedRun, error: unknown): Promise<void> {
     if (!concernsOneLab(error)) throw error;
     if (!this.hasError({ test })) this.#errors.set(test.entry, error);
-    if (this.#mainLabs.has(test.entry) && !(await this.#hasStandIn(test))) throw error;
+    if (this.#mainLabs.has(test.entry) && !(await this.#hasOtherCode())) throw error;
+  }
+
+  /** The errors of the labs that have not built so far. */
+  get errors(): ReadonlyMap<LabEntry, LabsError> {
+    return this.#errors;
   }
 
   hasError({ test }: { test: LabTest }): boolean {
     return this.#errors.has(test.entry);
   }
 
-  /** Builds one lab without waiting for the others. Undefined if it builds. */
-  async errorOf(lab: LabEntry): Promise<LabsError | undefined> {
-    await this.#buildOf(lab);
-    return this.#errors.get(lab);
-  }
-
   /** The result of a run whose lab has an error. */
   async unbuiltResult(plannedRun: PlannedRun): Promise<FinishedRun> {
     const error = known(this.#errors.get(plannedRun.test.entry), 'error of a lab that is not built');
-    if (await this.#hasStandIn(plannedRun.test)) return noPortResult(plannedRun, error);
     const run = judgeUnbuilt(unbuiltRun(error.message, error), error);
     if (run.failure !== null && error.places.length > 0) {
       const { buildCauseOf } = await import('../failures/explain/root-cause-of.ts');
@@ -116,9 +113,11 @@ export class Builds {
     return build;
   }
 
-  async #hasStandIn(ours: LabTest): Promise<boolean> {
-    const original = this.#plan.tests.find(({ test }) => standsInFor(test, ours));
-    return original !== undefined && (await this.codeFor(original)) !== undefined;
+  /** Tells whether any of the handout's tests beside the main runs builds. */
+  async #hasOtherCode(): Promise<boolean> {
+    for (const other of this.#plan.tests.filter(({ test }) => !this.#mainLabs.has(test.entry)))
+      if (await this.codeFor(other)) return true;
+    return false;
   }
 
   /** @throws LabsError if nothing in the plan builds, so that there is nothing to report but this error. */
@@ -126,8 +125,7 @@ export class Builds {
     const labs = [...this.#mainLabs];
     const code = await (labs.length === 1 ? this.#buildOf(known(labs[0], 'lab')) : this.#loadLabs(labs));
     if (code !== undefined) return code;
-    for (const other of this.#plan.tests.filter(({ test }) => !this.#mainLabs.has(test.entry)))
-      if (await this.codeFor(other)) return undefined;
+    if (await this.#hasOtherCode()) return undefined;
     throw labs.map((lab) => this.#errors.get(lab))[0];
   }
 

@@ -2,7 +2,7 @@
 
 import { known } from '../base/assert.ts';
 import { groupsOf } from '../base/group-by.ts';
-import type { LabTest } from '../testkit/lab-test/lab-test.ts';
+import { type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
 import { isCutShort } from './plain-runs.ts';
 import { countedSeeds, isAtLimitOfMachine, overrulesLimit } from './repeats.ts';
 import { ruled } from './ruling.ts';
@@ -15,15 +15,16 @@ export function judgeResult(result: FinishedRun, facts: Omit<SeedFacts, 'runs'>)
   return run === result.run ? result : { ...result, run };
 }
 
-/** The results, once it is known which of the course's tests have a verdict from some run. */
+/** The results, once it is known which of the course's tests can do without the verdict of a run. */
 export function withAnswers(results: readonly FinishedRun[]): FinishedRun[] {
   const answers = ({ plannedRun, run }: FinishedRun) =>
     !isHeldOriginal(plannedRun) && run.noVerdict === undefined && (run.status !== 'skipped' || isUnfinished(run));
   const answered = new Set(results.filter(answers).map(({ plannedRun }) => plannedRun.test));
-  return results.map((result) => {
-    const { test } = result.plannedRun;
-    return judgeResult(result, { isAnswered: [test, ...(test.ports ?? [])].some((each) => answered.has(each)) });
-  });
+  const tests = [...new Set(results.map(({ plannedRun }) => plannedRun.test))];
+  const isBesideOurs = ({ id, lab }: LabTest) =>
+    tests.some((ours) => ours.original === undefined && ours.entry === lab && partOf(ours.id) === partOf(id));
+  for (const test of tests.filter(isBesideOurs)) answered.add(test);
+  return results.map((result) => judgeResult(result, { isAnswered: answered.has(result.plannedRun.test) }));
 }
 
 /** The results of an autograder. */

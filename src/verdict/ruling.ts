@@ -10,7 +10,7 @@ export type Decision =
   | { is: 'warning'; finding: Finding }
   /** The run passes, because other runs decide its test. */
   | { is: 'uncounted'; why: Uncounted }
-  /** No points are given or taken, unless another seed or a port decides the test. */
+  /** No points are given or taken, unless another seed or our tests decide. */
   | { is: 'unanswered'; failure: RunFailure }
   /** `isVoid`: no figure of the run can be trusted. */
   | { is: 'error of labs'; failure: RunFailure; isVoid?: true }

@@ -30,10 +30,8 @@ export interface SeedFacts<Each extends Run = Run> {
   referee?: TestRuns | undefined;
   /** True for a test that has no points, and that an autograder does not require. */
   isWithoutPoints?: boolean;
-  /** True if another seed of the course's test, or our version of it, has a verdict. */
+  /** True if another seed of the course's test has a verdict, or the plan has our tests of its code. */
   isAnswered?: boolean;
-  /** True for a test of ours that no longer builds, although the base of the pull request requires it. */
-  isLostSinceBase?: boolean;
 }
 
 /** The rulings on a test, for each of its seeds. If none applies, the verdict of the seed's run stands. */
@@ -97,16 +95,11 @@ export const TEST_RULINGS: readonly Ruling<SeedFacts, 'repeat' | 'referee'>[] = 
   },
   {
     name: 'answered-by-another-run',
-    reason: 'This run of the course’s test has no verdict, but another seed or our version of the test has one.',
+    reason: 'This run of the course’s test has no verdict, but another seed has one, or our tests decide.',
     decide({ failure, noVerdict }, { isAnswered }) {
       if (!isAnswered || failure === null || noVerdict === undefined) return false;
       return { is: 'skipped', why: failure.cause === 'cpu-limit' ? 'cpu-limit' : 'no-verdict', noVerdict };
     },
-  },
-  {
-    name: 'our-tests-lost',
-    reason: 'The base of the pull request requires our tests, so they have no verdict if they no longer build.',
-    decide: ({ failure }, { isLostSinceBase }) => isLostSinceBase && failure && { is: 'undecided', failure },
   },
 ];
 

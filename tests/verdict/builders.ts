@@ -43,7 +43,7 @@ export function original(facts: Partial<Original> = {}): Original {
   return { id: 'kv/TestPut', package: 'kv', name: 'TestPut', digest: '', machine: 'native', ...facts };
 }
 
-/** A test of a handout that is the whole course. With `ports`, it is one of MIT's. */
+/** A test of a handout that is the whole course. With `followsYear`, it is one of MIT's. */
 export function originalTest(facts: Partial<Original> = {}, more: Partial<OriginalTest> = {}): OriginalTest {
   assert(PORT.kind === 'built-in');
   return { ...PORT, kind: 'original', original: original(facts), ...more };

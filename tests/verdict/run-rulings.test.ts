@@ -112,9 +112,9 @@ describe('a hang under faults that its test has not declared', () => {
 
 const DELAYED = parseToken(COURSE, '2A/re-election@1~priorities.1');
 const OF_STAFF: PlannedRun = { test: originalTest(), seed: 1 };
-const OF_MIT: PlannedRun = { test: originalTest({}, { ports: [] }), seed: 1 };
+const OF_MIT: PlannedRun = { test: originalTest({}, { followsYear: true }), seed: 1 };
 const paused = (test: LabTest): PlannedRun => ({ ...parseToken(COURSE, '2A/re-election@1~holds.1'), test });
-const WITH_DEADLINES = paused(originalTest({ hasKnownDeadlines: true }, { ports: [] }));
+const WITH_DEADLINES = paused(originalTest({ hasKnownDeadlines: true }, { followsYear: true }));
 const AT_OUR_LIMIT = 'inconclusive by course-test-at-our-limit';
 
 const WAIVING = {

@@ -40,7 +40,7 @@ import { judgeChange } from './base/judge-change.ts';
 import { readBase } from './base/read-base.ts';
 import { reportToGithub, withoutCommands } from './github-actions.ts';
 import { inFolder } from './in-folder.ts';
-import { type CiResult, explainingIn, type Review, requiredIds, runPlan, withNeededStandIns } from './run-plan.ts';
+import { type CiResult, explainingIn, requiredIds, runPlan } from './run-plan.ts';
 
 /** The options as commander delivers them. */
 export interface CiOptions extends Omit<TestOptions, 'inspect' | 'watch' | 'checkDeterminism'> {
@@ -114,17 +114,16 @@ export async function runCi(parts: readonly string[], typed: CiOptions): Promise
   };
   const writeSoFar = (soFar: ReportDocument): void => write(soFar, factsNow(), (path) => !isStream(path));
   const current = stopAfterS === undefined ? undefined : new CurrentReports(stopAfterS, writeSoFar);
-  const run = (each: Plan, review?: Review) => runPlan(each, { folder, found, review, current, refereeS });
+  const run = (each: Plan) => runPlan(each, { folder, found, current, refereeS });
   const test = async (): Promise<CiResult> => {
-    const whole = await withNeededStandIns(plan);
-    if (base !== undefined) return judgeChange(whole, { base, names: parts, options: { ...options, report }, run });
+    if (base !== undefined) return judgeChange(plan, { base, names: parts, options: { ...options, report }, run });
     // Paths are then relative to the copy, whose place means nothing to the readers of the reports.
-    const { document, explain } = await inFolder(copy ?? home, () => run(whole));
+    const { document, explain } = await inFolder(copy ?? home, () => run(plan));
     const withNotes = (each: ReportDocument) =>
       withUnjudged(each, [...submittedNote(config.submittedScenarios), ...skippedNotes(config)]);
     return {
       document: withNotes(document),
-      required: new Set(requiredIds(whole)),
+      required: new Set(requiredIds(plan)),
       explain: explainingIn(copy ?? home, explain, withNotes),
     };
   };
@@ -221,7 +220,7 @@ function jobLog({ document: exact, required }: Outcome, plan: Plan): string {
   const isList = plan.settings.style === 'list';
   const notes = [
     // The rows of the list have the other asides.
-    ...asideLines(isList ? runs.filter((run) => run.whyNoPort ?? leftOutIn(run)) : runs),
+    ...asideLines(isList ? runs.filter(leftOutIn) : runs),
     ...untestedGoNote(plan.workspace.submission.goVersion, runsOf(plan)),
   ];
   // A stub that may hide the solution has no verdicts, and its error says why.
@@ -247,9 +246,9 @@ function jobLog({ document: exact, required }: Outcome, plan: Plan): string {
 }
 
 /** The labs that are not begun. Their failures would only say so at length. */
-function stubsOf({ tests, standIns, workspace, settings }: Plan): { ids: string[]; note: string }[] {
+function stubsOf({ tests, workspace, settings }: Plan): { ids: string[]; note: string }[] {
   if (settings.code.with !== undefined) return [];
-  return [...groupBy([...tests, ...standIns], ({ test }) => test.lab ?? test.entry)].flatMap(([lab, own]) => {
+  return [...groupBy(tests, ({ test }) => test.lab ?? test.entry)].flatMap(([lab, own]) => {
     const start = whereToStart(lab, workspace.submission);
     const ids = own.map(({ test }) => test.id);
     return start ? { ids, note: notBegunNote(own[0].test, lab, start) } : [];

@@ -15,7 +15,6 @@ import type { Workspace } from '../../plan/workspace.ts';
 import { makeDocument, type ReportDocument, type RunContext } from '../../report/document.ts';
 import type { IsOwnFile } from '../../report/hide-tests.ts';
 import { explainRound, layersOf, wantsExplanation } from '../../round/explain-round.ts';
-import { finalPlan } from '../../round/stand-ins.ts';
 import { isHidden, type LabTest } from '../../testkit/lab-test/lab-test.ts';
 import { asInGrading } from '../../verdict/judge-results.ts';
 import { VERDICTS } from '../../verdict/points.ts';
@@ -48,9 +47,6 @@ export interface PlanResult {
   explain: Explain | undefined;
 }
 
-/** Revises the results before they become a document. */
-export type Review = (made: Pick<PlanResult, 'results' | 'isolation'>) => Promise<FinishedRun[]>;
-
 /** Explains in the folder in which a plan has run, and then changes the document as that of the verdicts was changed. */
 export function explainingIn(
   folder: string,
@@ -64,29 +60,17 @@ export function requiredIds({ tests }: Plan): string[] {
   return tests.flatMap(({ test, isRequired }) => (isRequired ? test.id : []));
 }
 
-/**
- * Adds the stand-ins if our tests do not build. This comes before any run, because `--base` compares the final plans.
- *
- * @param workspace has the code that the plan is going to test.
- */
-export async function withNeededStandIns(plan: Plan, workspace: Workspace = plan.workspace): Promise<Plan> {
-  if (plan.standIns.length === 0) return plan;
-  const { builds } = openRound({ ...plan, workspace }, { isolation: (await sandboxOrNone(plan)).isolation });
-  return finalPlan(plan, builds);
-}
-
 interface Job {
   /** The submission that replay lines name. */
   folder: string | undefined;
   found: FoundCode | undefined;
-  review: Review | undefined;
   current: CurrentReports | undefined;
   /** The referee's budget for a package. */
   refereeS: number | undefined;
 }
 
 /** Runs and referees a plan of `labs ci`. Its explanations are left for later. */
-export async function runPlan(plan: Plan, { folder, found, review, current, refereeS }: Job): Promise<PlanResult> {
+export async function runPlan(plan: Plan, { folder, found, current, refereeS }: Job): Promise<PlanResult> {
   const { settings, workspace } = plan;
   // The readers of the reports have the submission, but not this machine's folders and files.
   const replay = replayContext(
@@ -133,14 +117,13 @@ export async function runPlan(plan: Plan, { folder, found, review, current, refe
     return round.playAside(further);
   };
   const ran = counted(await round.run({ onSchedule }).finally(progress.stop));
-  const refereed = counted(
+  const results = counted(
     await askReferee(ran, playAside, {
       all: workspace.config.handout?.originals,
       budgetMs: refereeS && 1_000 * refereeS,
     }),
   );
-  current?.update(() => documentOf(refereed));
-  const results = (await review?.({ results: refereed, isolation })) ?? refereed;
+  current?.update(() => documentOf(results));
   const document = documentOf(results);
   printNotes('note', round.notesOn(document, context));
   // Explanations share a budget, so a hidden failure could change what the report says about a public one.

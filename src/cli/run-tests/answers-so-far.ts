@@ -5,7 +5,6 @@ import { tokenOf } from '../../execution/token.ts';
 import { causesOf } from '../../report/causes.ts';
 import { makeDocument, type ReportDocument, type RunContext } from '../../report/document.ts';
 import { textSoFar } from '../../report/formats/text.ts';
-import { judge } from '../../report/judgement.ts';
 import { MAX_TEXT_CHARS, presentable } from '../../report/presentable.ts';
 import { explainOne, ownPlacesIn } from '../../round/explain-round.ts';
 import type { TestRound } from '../../round/test-round.ts';
@@ -49,7 +48,7 @@ export class AnswersSoFar {
     const isFirstFailure = failureCount > 0 && this.#failureCount === 0;
     this.#failureCount = failureCount;
     this.#hasEnded = due.length === 0;
-    // The count falls when the port of an overdue run is no longer needed.
+    // The count falls when a failure makes later runs needless.
     const hasGrown = endedCount < this.#endedCount || endedCount >= GROWTH_MIN * this.#endedCount;
     if (this.#hasEnded ? failureCount === 0 : !hasGrown && !isFirstFailure) return;
     this.#endedCount = endedCount;
@@ -104,12 +103,10 @@ export class AnswersSoFar {
     this.#draw();
   }
 
-  /** A failure of the handout's test waits for its port, if that is going to run. */
   #firstError(document: ReportDocument): FinishedRun | undefined {
     const [cause] = causesOf(document);
     if (cause?.severity !== 'error') return undefined;
-    const { id, seed, suite } = cause.run;
-    if (suite === 'handout' && judge(document).tests.some((test) => test.id === id && test.isPending)) return undefined;
+    const { id, seed } = cause.run;
     return this.#results
       .map((result) => this.#orEarly(result))
       .find(({ plannedRun, run }) => plannedRun.test.id === id && plannedRun.seed === seed && isFailure(run));

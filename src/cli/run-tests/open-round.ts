@@ -2,14 +2,13 @@ import { LabsError } from '../../base/errors.ts';
 import { isolationIn } from '../../execution/isolation.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
 import type { Plan } from '../../plan/plan.ts';
-import { finalPlan } from '../../round/stand-ins.ts';
 import { type RoundTools, TestRound } from '../../round/test-round.ts';
 import { explainerFor } from '../explain/explainer-for.ts';
 
 /**
- * Opens a round of `labs test`, and makes its first builds. If our tests do not build, the round's plan has the stand-ins, too.
+ * Opens a round of `labs test`, and makes its first builds.
  *
- * @param beforeBuild is awaited for each round that is opened.
+ * @param beforeBuild is awaited first.
  * @throws LabsError when no lab builds.
  */
 export async function prepareRound(
@@ -19,8 +18,6 @@ export async function prepareRound(
 ): Promise<TestRound> {
   const round = openRound(plan, { ...tools, isolation: await isolationOf(plan) });
   await beforeBuild?.(round);
-  const final = await finalPlan(plan, round.builds);
-  if (final !== plan) return prepareRound(final, tools, beforeBuild);
   await round.prepare();
   return round;
 }

@@ -5,7 +5,6 @@ import type { RunningTest } from '../../execution/run-progress.ts';
 import type { Schedule } from '../../execution/schedule/schedule.ts';
 import { tokenOf } from '../../execution/token.ts';
 import type { Style } from '../../plan/plan-reports.ts';
-import { asideLines } from '../../report/asides.ts';
 import type { Closing } from '../../report/closing-lines.ts';
 import { makeDocument, type ReportDocument, type RunContext } from '../../report/document.ts';
 import { closingText, partHeading } from '../../report/formats/list.ts';
@@ -17,7 +16,7 @@ import { outcomesOfPart } from '../../report/test-outcome.ts';
 import { verdictLines } from '../../report/verdict-lines.ts';
 import { isSearch, type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
 import { withAnswers } from '../../verdict/judge-results.ts';
-import { type FinishedRun, isFailure, isPending, type PlannedRun } from '../../verdict/run-result.ts';
+import { type FinishedRun, isFailure, isPending, type PlannedRun, skippedResult } from '../../verdict/run-result.ts';
 import { labsCommand } from '../labs-command.ts';
 import { terminalSpinner } from '../spinner.ts';
 import { windowColumns } from '../window-columns.ts';
@@ -82,8 +81,7 @@ export async function createProgress({
       ({ test }) => test,
     ),
   );
-  const tests = [...new Set(plannedRuns.map(({ test }) => test))];
-  const terminal = terminalFor(plannedRuns, tests);
+  const terminal = terminalFor(plannedRuns);
   const spinner = hasLog ? undefined : (await terminalSpinner())?.start(`0 of ${plannedRuns.length} runs`);
   const nameRun = () => {
     if (spinner === undefined) return;
@@ -109,12 +107,9 @@ export async function createProgress({
       // A failure is told at once, unless another seed may still change the course's verdict.
       const hasFailed = !isSearch(test) && settled.some(({ run }) => isFailure(run) && run.courseStatus !== 'passed');
       // The handout's tests get their further seeds only after all their first ones.
-      const isOpen = end >= 0 || (test.ports !== undefined && due.length > 0);
+      const isOpen = end >= 0 || (test.followsYear && due.some((each) => each.test.original !== undefined));
       if (isOpen && !hasFailed) return;
-      const ofPorts = [...results.values()].filter(({ plannedRun }) => test.ports?.includes(plannedRun.test));
-      const ofOriginal = [...results.values()].filter(({ plannedRun }) => plannedRun.test.ports?.includes(test));
-      if (!settled.every(({ run }) => run.skipReason === 'bail' || run.skipReason === 'no-port'))
-        tell(test, [...withAnswers([...settled, ...ofPorts]).slice(0, settled.length), ...ofOriginal]);
+      if (!settled.every(({ run }) => run.skipReason === 'bail')) tell(test, results, settled);
       printed++;
     }
   }
@@ -127,15 +122,18 @@ export async function createProgress({
     hasFailure = true;
     spinner?.clear();
     const { test, variation } = plannedRun;
-    // Nobody knows yet whether a port's original fails, too, so the port goes by its id.
-    const name = `${plannedName(test, [])}${variation && test.original ? ' with pauses' : ''}`;
+    const name = `${plannedName(test)}${variation && test.original ? ' with pauses' : ''}`;
     const sentence = `first failure: ${style === 'list' && realClock === undefined ? tokenOf(plannedRun) : name}: ${failure.message}`;
     console.error(chalk.red(wrapText('', sentence, windowColumns(process.stderr), 2)));
   }
 
-  /** @param results those of the test, and of the original after which it is named. */
-  function tell({ id }: LabTest, results: readonly FinishedRun[]): void {
-    for (const report of makeDocument(results, context).parts) {
+  /** The other tests of the part are in the document, because a line says which suite its test is from. */
+  function tell({ id }: LabTest, all: Schedule['results'], settled: readonly FinishedRun[]): void {
+    const others = uniqueBy([...all.keys()], ({ test }) => test).filter(
+      ({ test }) => test.id !== id && partOf(test.id) === partOf(id),
+    );
+    for (const report of makeDocument([...settled, ...others.map((each) => skippedResult(each, 'pending'))], context)
+      .parts) {
       if (part === '' && title !== undefined) write(`${chalk.dim(wrapText('', title, terminal?.columns))}\n`);
       if (report.id !== part) write(`${part === '' ? '' : '\n'}${partHeading(report, chalk)}`);
       part = report.id;
@@ -195,9 +193,7 @@ export async function createProgress({
         return write(`${reportText(shown, chalk, { ...surroundings, terminal })}${time}`);
       }
       const closing = closingText(shown, chalk, { terminal, next, hasStopped });
-      const unported = shown.parts.flatMap(({ tests }) => tests.filter(({ whyNoPort }) => whyNoPort));
-      for (const note of [...asideLines(unported), ...notes])
-        write(`\n${chalk.yellow(wrapText('', note, terminal?.columns))}`);
+      for (const note of notes) write(`\n${chalk.yellow(wrapText('', note, terminal?.columns))}`);
       write(`\n${closing.trimEnd()}${time}`);
     },
   };
@@ -208,7 +204,7 @@ export function rowsSoFar(): number {
   return Math.max(1, (process.stderr.rows || ROWS) - 3);
 }
 
-function terminalFor(plannedRuns: readonly PlannedRun[], tests: readonly LabTest[]): Terminal | undefined {
+function terminalFor(plannedRuns: readonly PlannedRun[]): Terminal | undefined {
   const columns = windowColumns();
   if (columns === undefined) return undefined;
   const widest = (text: (plannedRun: PlannedRun) => string) =>
@@ -218,7 +214,7 @@ function terminalFor(plannedRuns: readonly PlannedRun[], tests: readonly LabTest
     rows: process.stdout.rows || undefined,
     labs: labsCommand(process.cwd()),
     tokenWidth: widest(({ test, seed }) => {
-      const name = plannedName(test, tests);
+      const name = plannedName(test);
       return name === test.id ? tokenOf({ test, seed }) : name;
     }),
     titleWidth: widest(({ test }) => test.title),

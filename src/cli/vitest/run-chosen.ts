@@ -57,8 +57,7 @@ export async function runChosen(
     printNotes('note', [notBegunOutcome(next, plan).reason]);
     return {};
   }
-  const originals = plan.tests.flatMap(({ test }) => (test.ports?.some(({ id }) => begun.includes(id)) ? test.id : []));
-  const chosen = withOnlyTests(plan, [...begun, ...originals]);
+  const chosen = withOnlyTests(plan, begun);
   const document = await withReuse(plan.settings, (reuse) => documentOf(chosen, reuse, onInputs));
   const causes = causesOf(document);
   noteLastRun(plan.workspace.submission.folder, document, causes, plan.settings.code);
@@ -104,16 +103,14 @@ export function outcomesFor(
     // Vitest has no word for "passes so far", and a run that was not made might have failed.
     if (test?.verdict === 'passed')
       return test.isCutShort ? { verdict: 'skipped', reason: NOT_RUN } : { verdict: 'passed' };
-    const isOwn = ({ id }: { id: string }): boolean => test?.runs.some((run) => run.id === id) ?? false;
+    const isOwn = ({ id }: { id: string }): boolean => id === test?.id;
     const cause = causes.find((each) => each.severity === 'error' && each.outcomes.some(isOwn));
     if (cause !== undefined) return { verdict: 'failed', message: messageOf(cause), frames: framesOf(cause.failure) };
     if (test !== undefined && test.verdict !== 'skipped') return whole();
-    return { verdict: 'skipped', reason: test?.runs.find((run) => run.whyNoPort)?.whyNoPort ?? NOT_RUN };
+    return { verdict: 'skipped', reason: test?.runs.find((run) => run.noVerdict)?.noVerdict ?? NOT_RUN };
   };
-  const outcomes = new Map(
-    ids.map((id) => [id, outcomeOf(tests.find(({ runs }) => runs.some((run) => run.id === id)))]),
-  );
-  // A test that is not listed, such as a stand-in, may be the only one to fail.
+  const outcomes = new Map(ids.map((id) => [id, outcomeOf(tests.find((test) => test.id === id))]));
+  // A test without a verdict may be the only reason for the exit code.
   if (exitCode !== 0 && ![...outcomes.values()].some(({ verdict }) => verdict === 'failed')) {
     const [first] = [...ids.filter((id) => outcomes.get(id)?.verdict === 'skipped'), ...ids];
     if (first !== undefined) outcomes.set(first, whole());

@@ -7,7 +7,7 @@ import { packagePath } from '../../base/package-path.ts';
 import type { WorkerRequest, WorkerSource } from '../idle-workers.ts';
 import type { ProgressMessage } from '../messages.ts';
 import type { Exchange, OnProgress, Worker } from '../worker-process.ts';
-import { HEARTBEAT_MS, onLines, sendLine } from './protocol.ts';
+import { type Greeting, HEARTBEAT_MS, onLines, sendLine } from './protocol.ts';
 
 /** The background process hangs if so many heartbeats in a row are missing. A clock would go on after Ctrl-Z. */
 const MISSED_MAX = 6;
@@ -20,7 +20,7 @@ const GONE = { death: { description: 'the background process does not answer' } 
 
 /** The workers of the background process, which is started if there is none. If it fails, its workers seem to die. */
 export class BackgroundWorkers implements WorkerSource {
-  pid: number | undefined;
+  #greeting: Greeting | undefined;
   readonly #path: string;
   readonly #fallback: WorkerSource;
   #started: Promise<void> | undefined;
@@ -30,6 +30,14 @@ export class BackgroundWorkers implements WorkerSource {
   constructor(socketPath: string, fallback: WorkerSource) {
     this.#path = socketPath;
     this.#fallback = fallback;
+  }
+
+  get pid(): number | undefined {
+    return this.#greeting?.pid;
+  }
+
+  get idleCount(): number | undefined {
+    return this.#hasFailed ? this.#fallback.idleCount : this.#greeting?.idleCount;
   }
 
   take(request: WorkerRequest): Worker {
@@ -63,7 +71,7 @@ export class BackgroundWorkers implements WorkerSource {
       socket.destroy();
     }, HEARTBEAT_MS);
     onLines(socket, (value) => {
-      if ('pid' in value) this.pid = Number(value.pid);
+      if ('pid' in value) this.#greeting = value as Greeting;
       else answer(value);
     });
     socket.on('data', () => {

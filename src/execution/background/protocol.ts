@@ -1,11 +1,16 @@
 /**
  * A connection to the background process borrows one worker. Each line is a value in JSON. The command sends a
  * `WorkerRequest` and then its messages, and gets an `Exchange` for each message, after any `ProgressMessage`s.
- * The first line that it gets has the process's `pid`. An empty line is a heartbeat.
+ * The first line that it gets is a `Greeting`. An empty line is a heartbeat.
  */
 import type { Socket } from 'node:net';
 
 export const HEARTBEAT_MS = 500;
+
+export interface Greeting {
+  pid: number;
+  idleCount: number;
+}
 
 export function sendLine(socket: Socket, value: object): void {
   socket.write(`${JSON.stringify(value)}\n`);

@@ -2,7 +2,7 @@ import { renameSync, rmSync, statSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';
 import type { IdleWorkers, WorkerRequest } from '../idle-workers.ts';
 import type { Worker } from '../worker-process.ts';
-import { HEARTBEAT_MS, onLines, sendLine } from './protocol.ts';
+import { type Greeting, HEARTBEAT_MS, onLines, sendLine } from './protocol.ts';
 
 /**
  * Lends workers to the commands that connect to a socket.
@@ -43,7 +43,7 @@ export async function serveWorkers(path: string, workers: IdleWorkers, restMs: n
 function lend(socket: Socket, workers: IdleWorkers): void {
   let worker: Worker | undefined;
   const send = (value: object) => sendLine(socket, value);
-  send({ pid: process.pid });
+  send({ pid: process.pid, idleCount: workers.idleCount } satisfies Greeting);
   onLines(socket, (value) => {
     if (worker === undefined) worker = workers.take(value as WorkerRequest);
     else void worker.exchange(value, send).then(send);

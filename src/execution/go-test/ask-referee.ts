@@ -1,16 +1,9 @@
 import { known } from '../../base/assert.ts';
 import { groupsOf } from '../../base/group-by.ts';
-import { repeatsTest } from '../../testkit/lab-test/lab-test.ts';
 import type { Original } from '../../testkit/lab-test/original.ts';
 import { judgeResult } from '../../verdict/judge-results.ts';
-import { failsTest, refereeRuns, type TestRuns } from '../../verdict/referee.ts';
-import {
-  type FinishedRun,
-  failsCourse,
-  isHeldOriginal,
-  type PlannedRun,
-  type RunResult,
-} from '../../verdict/run-result.ts';
+import { refereeRuns, type TestRuns } from '../../verdict/referee.ts';
+import { type FinishedRun, isHeldOriginal, type PlannedRun, type RunResult } from '../../verdict/run-result.ts';
 import { packageOf, ungradedBeside } from './companions.ts';
 import { USUAL_BUDGET_MS } from './package-budget.ts';
 
@@ -28,9 +21,6 @@ export async function askReferee(
     budgetMs = USUAL_BUDGET_MS,
   }: { all?: readonly Original[] | undefined; budgetMs?: number | undefined } = {},
 ): Promise<FinishedRun[]> {
-  const failedPorts = results.filter(
-    (each) => !each.plannedRun.test.original && failsCourse(each) && failsTest(each.run),
-  );
   const withoutHolds = results.filter(({ plannedRun }) => !isHeldOriginal(plannedRun));
   const tests = groupsOf(withoutHolds, ({ plannedRun }) => plannedRun.test).flatMap((own) => {
     const { test } = own[0].plannedRun;
@@ -42,7 +32,6 @@ export async function askReferee(
       original: test.original,
       seeds: [...bySeed.keys()],
       withSeed: (seed) => bySeed.get(seed),
-      failsPort: failedPorts.some(({ plannedRun }) => repeatsTest(plannedRun.test, test)),
       plain: undefined,
       siblings: (): TestRuns[] => tests.filter(({ original }) => original.package === test.original?.package),
     };

@@ -1,5 +1,5 @@
 import { groupsOf } from '../../base/group-by.ts';
-import { isSearch, type LabTest, repeatsTest } from '../../testkit/lab-test/lab-test.ts';
+import { isSearch, type LabTest } from '../../testkit/lab-test/lab-test.ts';
 import { type FinishedRun, isFailure, isHeldOriginal, isPending, type PlannedRun } from '../../verdict/run-result.ts';
 
 /** One part's planned runs by their kinds, and what the scheduler has decided about them so far. A test is represented by its first run. */
@@ -14,7 +14,6 @@ export class PartRuns {
   readonly held: PlannedRun[];
   readonly search: PlannedRun[];
   readonly #results = new Map<LabTest, FinishedRun[]>();
-  readonly #originalOf: ReadonlyMap<LabTest, PlannedRun | undefined>;
 
   constructor(plannedRuns: readonly PlannedRun[]) {
     const byTest = groupsOf(
@@ -29,9 +28,6 @@ export class PartRuns {
     this.further = others.filter((each) => !isHeldOriginal(each));
     this.held = others.filter(isHeldOriginal);
     this.search = plannedRuns.filter(({ test }) => isSearch(test));
-    this.#originalOf = new Map(
-      this.ports.map(({ test }) => [test, this.originals.find((each) => repeatsTest(test, each.test))]),
-    );
   }
 
   add(test: LabTest, result: FinishedRun): void {
@@ -52,14 +48,6 @@ export class PartRuns {
 
   isPending(plannedRun: PlannedRun): boolean {
     return this.resultsOf(plannedRun).some(({ run }) => isPending(run));
-  }
-
-  originalOf({ test }: PlannedRun): PlannedRun | undefined {
-    return this.#originalOf.get(test);
-  }
-
-  portsOf(original: PlannedRun): PlannedRun[] {
-    return this.ports.filter((port) => this.originalOf(port) === original);
   }
 
   /** The work of a test's first run (`work.ts`). */

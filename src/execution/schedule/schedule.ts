@@ -34,8 +34,8 @@ export interface Schedule {
 /**
  * Decides the next runs of `labs test`, `labs ci` and `labs ui`. It goes through the stages as a single worker would, and decides
  * each run from the results before it. So the final schedule depends neither on the number of workers nor on the order in which
- * runs end. A run that a second worker has begun in advance may turn out not to be needed. Real time enters only through the rules
- * `overdue` and `isOutOfTime`.
+ * runs end. A run that a second worker has begun in advance may turn out not to be needed. Real time enters only through the rule
+ * `isOutOfTime`.
  *
  * @param ended the results so far.
  */
@@ -60,9 +60,9 @@ export function schedule(
       // A further seed costs about as much as the first one, which the budget can know in advance.
       const isOptional = plannedRun.isAdded || isHeldOriginal(plannedRun);
       const estimate = isOptional ? part.workOf(plannedRun) : undefined;
-      const stopped = stop.reasonFor(plannedRun, { stage, part, spent, hasEnded: ended.has(plannedRun) });
+      const stopped = stop.reasonFor(plannedRun, { stage, part, hasEnded: ended.has(plannedRun) });
       const reason = whySkipped(stopped, spent + (estimate || 1), budget);
-      if (reason !== undefined && (isOptional || stage.bringsForward?.(plannedRun, part))) continue;
+      if (reason !== undefined && isOptional) continue;
       const result = (reason ? undefined : ended.get(plannedRun)) ?? skippedResult(plannedRun, reason ?? 'pending');
       const work = LIMITS.includes(result.run.status) && !plannedRun.test.original ? WORK_OF_DEATH : (result.work ?? 0);
       spent += work >= WORK_OF_DEATH ? work : (estimate ?? work);
@@ -101,19 +101,25 @@ function whySkipped(stopped: SkipReason | undefined, work: number, budget: numbe
   return stopped === 'bail' ? 'budget' : (stopped ?? (work > budget ? 'budget' : undefined));
 }
 
-/** The handout's tests come first, then the runs that failed last time, and then the other stages. */
+/**
+ * The handout's tests come first, then the runs that failed last time, and then the other stages. If no failure can end the command,
+ * the longest runs come first instead, so that no core waits for one of them in the end.
+ */
 function rankOf(
   plannedRun: PlannedRun,
   { stages, stage, part }: { stages: readonly Stage[]; stage: Stage; part: PartRuns },
-  { history, remembered }: ScheduleRules,
+  { history, remembered, stopsAt, skipsStalls }: ScheduleRules,
 ): number[] {
-  const isOfHandout =
-    (plannedRun.test.original && !isHeldOriginal(plannedRun)) || (stage.isFirstRound && part.originals.length > 0);
+  const { test } = plannedRun;
+  const isOfHandout = test.original !== undefined && !isHeldOriginal(plannedRun);
   const hasFailed = history?.hasFailed(plannedRun) || remembered?.has(plannedRun);
   const isFree = history !== undefined && part.stricter.includes(plannedRun);
+  // Free workers share short runs, so these are the best work for the end.
+  const isLongestFirst = stopsAt === undefined && !skipsStalls && test.shortRuns === undefined;
   return [
     Number(!isOfHandout),
     Number(!hasFailed),
+    Number(!(isLongestFirst && test.isLong)),
     stages.indexOf(stage),
     isFree ? history.workPerFailure(plannedRun) : 0,
   ];

@@ -1,17 +1,20 @@
 import { Conditions } from '../../base/conditions.ts';
 import type { FinishedRun, PlannedRun } from '../../verdict/run-result.ts';
-import { isLong } from '../plan.ts';
 import type { RunningTest } from '../run-progress.ts';
 import { PlannedSearches } from '../search/planned-searches.ts';
-import { TestRunner, type TestRunnerOptions } from '../test-runner.ts';
+import type { TestRunner, TestRunnerOptions } from '../test-runner.ts';
 import type { ScheduleRules } from './rules.ts';
+import { Runners } from './runners.ts';
 import { type Schedule, schedule } from './schedule.ts';
+import { needsWorker, type WorkerCosts, WorkerCount } from './worker-count.ts';
 
 /** Gives a run the runner for its code. That runner is closed if the run is no longer needed. */
 export type RunnerFor = (code: TestRunnerOptions) => TestRunner;
 
 interface Options {
   jobs: number;
+  /** Absent: every job gets a worker. */
+  costs?: WorkerCosts;
   play(plannedRun: PlannedRun, runnerFor: RunnerFor): Promise<FinishedRun>;
   onSchedule?: ((schedule: Schedule) => void) | undefined;
   /** True to begin runs in the order of the plan, for output that follows that order. */
@@ -19,13 +22,16 @@ interface Options {
   signal?: AbortSignal | undefined;
 }
 
+/** What one job is doing: a planned run, or else a share of another job's test. */
+interface Task {
+  planned: PlannedRun | undefined;
+  stop: AbortController;
+}
+
 /** Scheduling reads the whole plan, so a large plan is scheduled only about this often. */
 const SCHEDULES_MAX = 500;
 /** Early failures must show at once, so a batch is at most this share of the runs so far. */
 const BATCH_SHARE_MAX = 0.05;
-/** Few correct runs of the handout's tests take this long. */
-const OVERDUE_MS = { native: 5_000, wasm: 15_000 } as const;
-const LONG_TEST_FACTOR = 4;
 /**
  * The time for the last runs of a command that is stopping. A budget of work would not do, because one run may take a minute, and
  * its work is known only afterwards.
@@ -33,19 +39,20 @@ const LONG_TEST_FACTOR = 4;
 const LAST_RUNS_MS = 1_000;
 const TICK_MS = 100;
 
-/** Makes the runs that the scheduler asks for, several at a time. */
+/** Makes the runs that the scheduler asks for, several at a time. A job that gets no run helps with the short runs of another. */
 export class ScheduledRuns {
   readonly #plan: readonly PlannedRun[];
   readonly #options: Options;
+  readonly #runners: Runners;
+  readonly #workers: WorkerCount;
   readonly #ended = new Map<PlannedRun, FinishedRun>();
-  readonly #running = new Map<PlannedRun, AbortController>();
-  readonly #overdue = new Set<PlannedRun>();
-  readonly #idle: { code: TestRunnerOptions; runner: TestRunner }[] = [];
+  readonly #tasks = new Set<Task>();
   readonly #errors: unknown[] = [];
   readonly #changes = new Conditions();
-  #changeCount = 0;
-  /** The runs that have a runner, the oldest first. The others wait for a build or an explanation. */
-  readonly #playing = new Map<TestRunner, { name: string; sinceMs: number }>();
+  /** The number of planned runs that have ended or were given up. */
+  #runCount = 0;
+  /** True if work may begin that could not begin before. */
+  #hasChanged = false;
   #isInterrupted = false;
   /** The time for which runs have played since the command began to stop; undefined before that. */
   #stoppingMs: number | undefined;
@@ -53,11 +60,13 @@ export class ScheduledRuns {
   constructor(plan: readonly PlannedRun[], options: Options) {
     this.#plan = plan;
     this.#options = options;
+    this.#runners = new Runners(options.jobs, () => this.#noteChange());
+    this.#workers = new WorkerCount(options.costs ?? { startMs: 0, idle: () => options.jobs });
     options.signal?.addEventListener('abort', () => this.#noteChange());
   }
 
   /**
-   * Runs until nothing is due. A second call with other rules repeats no run.
+   * Runs until nothing is due.
    *
    * @throws the first error of a run, or the reason of the signal.
    */
@@ -67,134 +76,117 @@ export class ScheduledRuns {
     try {
       for (;;) {
         const isOutOfTime = this.#isOutOfTime;
-        const current = schedule(this.#plan, this.#ended, { ...rules, overdue: this.#overdue, isOutOfTime });
+        const current = schedule(this.#plan, this.#ended, { ...rules, isOutOfTime });
         // A failure that a worker has found in advance may turn out to be beyond the budget.
         this.#stoppingMs = current.isStopping ? (this.#stoppingMs ?? 0) : undefined;
         if (isOutOfTime && !current.isStopping) continue;
         this.#options.onSchedule?.(current);
         if (current.due.length === 0) return [...current.results.values()];
-        await this.#follow(current, searches, rules);
+        await this.#follow(current, searches);
       }
     } finally {
       clearInterval(clock);
-      for (const run of this.#running.values()) run.abort();
-      await this.#changes.until(() => this.#running.size === 0);
-      for (const { runner } of this.#idle.splice(0)) runner.close();
+      for (const { stop } of this.#tasks) stop.abort();
+      await this.#changes.until(() => this.#tasks.size === 0);
+      this.#runners.closeIdle();
     }
   }
 
-  /** The number of runs that are being played. */
+  /** The number of runs that are being played. The other tasks wait for a build or an explanation. */
   get count(): number {
-    return this.#playing.size;
+    return this.#runners.count;
   }
 
   /** The run that has been going on for the longest time. */
   get oldest(): RunningTest | undefined {
-    const [first] = this.#playing;
-    if (first === undefined) return undefined;
-    const [{ virtualMs, checkerSteps }, { name, sinceMs }] = first;
-    return { name, realMs: performance.now() - sinceMs, virtualMs, checkerSteps };
+    return this.#runners.oldest;
   }
 
   /** Ends all runs, and tells where the oldest one stood. It is for a process that is about to end: `run` never returns. */
-  async interrupt(): Promise<RunningTest | undefined> {
+  interrupt(): Promise<RunningTest | undefined> {
     this.#isInterrupted = true;
-    const { oldest } = this;
-    const [runner, ...others] = this.#playing.keys();
-    for (const other of others) other.close();
-    return oldest && { ...oldest, openCall: await runner?.interrupt() };
+    return this.#runners.interrupt();
   }
 
   /** Works on a schedule until it is time for the next one. */
-  async #follow({ due, results }: Schedule, searches: PlannedSearches, rules: ScheduleRules): Promise<void> {
-    const { jobs, keepsOrder, signal } = this.#options;
+  async #follow({ due, results }: Schedule, searches: PlannedSearches): Promise<void> {
+    const { keepsOrder, signal } = this.#options;
     const wanted = new Set(due);
-    for (const [planned, run] of this.#running) if (!wanted.has(planned)) run.abort();
-    const order = keepsOrder ? [...results.keys()].filter((each) => wanted.has(each)) : due;
-    const waiting = new Set(order.filter((each) => !this.#running.has(each)));
+    const waiting = new Set(keepsOrder ? [...results.keys()].filter((each) => wanted.has(each)) : due);
+    for (const { planned, stop } of this.#tasks) if (planned !== undefined && !waiting.delete(planned)) stop.abort();
     const batch = Math.min(due.length, this.#plan.length / SCHEDULES_MAX, this.#ended.size * BATCH_SHARE_MAX);
-    const lastChange = this.#changeCount + Math.ceil(batch);
+    const lastRun = this.#runCount + Math.max(1, Math.ceil(batch));
     do {
       signal?.throwIfAborted();
-      for (const planned of waiting) {
-        // The port of an overdue run must not wait for that run.
-        const isUrgent = this.#overdue.size > 0 && planned === due[0];
-        if (this.#running.size >= jobs + Number(isUrgent)) break;
-        const plannedRun = searches.runFor(planned);
-        if (plannedRun === undefined) continue;
-        waiting.delete(planned);
-        void this.#make(planned, plannedRun, rules);
-      }
-      const seen = this.#changeCount;
-      await this.#changes.until(() => this.#changeCount > seen);
+      this.#hasChanged = false;
+      this.#beginWork(waiting, searches);
+      await this.#changes.until(() => this.#hasChanged);
       if (this.#errors.length > 0) throw this.#errors[0];
-    } while (this.#changeCount < lastChange && !this.#isOutOfTime);
+    } while (this.#runCount < lastRun && !this.#isOutOfTime);
   }
 
-  /** @param plannedRun the run that a search has chosen for its planned place, or else the planned run itself. */
-  async #make(planned: PlannedRun, plannedRun: PlannedRun, { stopsAt }: ScheduleRules): Promise<void> {
-    const stop = new AbortController();
-    this.#running.set(planned, stop);
-    let release = () => {};
-    const runnerFor: RunnerFor = (code) => {
-      stop.signal.throwIfAborted();
-      const runner = this.#takeRunner(code);
-      const mayBeOverdue =
-        stopsAt === 'course' && planned.test.ports?.length && !planned.variation && code.consoleFd === undefined;
-      const timer = mayBeOverdue ? setTimeout(() => this.#noteOverdue(planned), overdueMsOf(planned)) : undefined;
-      stop.signal.addEventListener('abort', () => runner.close());
-      this.#playing.set(runner, { name: planned.test.id, sinceMs: performance.now() });
-      release = () => {
-        this.#playing.delete(runner);
-        clearTimeout(timer);
-        if (!stop.signal.aborted) this.#idle.push({ code, runner });
-      };
-      return runner;
-    };
+  /** Gives the free jobs the waiting runs, and then shares. */
+  #beginWork(waiting: Set<PlannedRun>, searches: PlannedSearches): void {
+    for (const planned of waiting) {
+      if (!this.#hasRoom(waiting, planned)) return;
+      const plannedRun = searches.runFor(planned);
+      if (plannedRun === undefined) continue;
+      waiting.delete(planned);
+      void this.#work(planned, planned.test.id, async (runnerFor, signal) => {
+        const result = await this.#options.play(plannedRun, runnerFor);
+        if (signal.aborted) return;
+        this.#ended.set(planned, result);
+        this.#workers.note(result);
+      });
+    }
+    for (const { offer, code, name } of this.#runners.offers)
+      while (offer.shares.waiting > 0 && this.#hasRoom(waiting))
+        void this.#work(undefined, name, (runnerFor) => runnerFor(code).help(offer));
+  }
+
+  /** @param planned absent for a share. */
+  #hasRoom(waiting: ReadonlySet<PlannedRun>, planned?: PlannedRun): boolean {
+    if (this.#tasks.size >= this.#options.jobs) return false;
+    if (planned !== undefined && !needsWorker(planned)) return true;
+    const busy = [...this.#tasks].filter((task) => task.planned === undefined || needsWorker(task.planned)).length;
+    const shares = this.#runners.offers.reduce((sum, { offer }) => sum + offer.shares.waiting, 0);
+    return this.#workers.admits(busy, { runs: waiting, shares, oldestMs: this.oldest?.realMs ?? 0 });
+  }
+
+  async #work(
+    planned: PlannedRun | undefined,
+    name: string,
+    play: (runnerFor: RunnerFor, signal: AbortSignal) => Promise<void>,
+  ): Promise<void> {
+    const task = { planned, stop: new AbortController() };
+    const { signal } = task.stop;
+    let runner: TestRunner | undefined;
+    this.#tasks.add(task);
     try {
-      const result = await this.#options.play(plannedRun, runnerFor);
-      if (stop.signal.aborted) return;
-      this.#ended.set(planned, result);
-      this.#overdue.delete(planned);
+      await play((code) => (runner = this.#runners.take(code, name, signal)), signal);
     } catch (error) {
-      if (!stop.signal.aborted) this.#errors.push(error);
+      if (!signal.aborted) this.#errors.push(error);
     } finally {
-      release();
-      this.#running.delete(planned);
+      if (runner !== undefined) this.#runners.giveBack(runner);
+      this.#tasks.delete(task);
+      if (planned !== undefined) this.#runCount++;
       this.#noteChange();
     }
-  }
-
-  /** Ports and the handout's tests may alternate, so each job keeps one runner in reserve. */
-  #takeRunner(code: TestRunnerOptions): TestRunner {
-    const at = this.#idle.findLastIndex((each) => each.code === code);
-    const [kept] = at < 0 ? [] : this.#idle.splice(at, 1);
-    if (this.#idle.length > this.#options.jobs) this.#idle.shift()?.runner.close();
-    return kept?.runner ?? new TestRunner(code);
   }
 
   get #isOutOfTime(): boolean {
     return (this.#stoppingMs ?? 0) >= LAST_RUNS_MS;
   }
 
+  /** As a run takes longer, a further worker may become worth its cost. */
   #tick(): void {
-    if (this.#stoppingMs === undefined || this.#playing.size === 0 || this.#isOutOfTime) return;
-    this.#stoppingMs += TICK_MS;
-    if (this.#isOutOfTime) this.#noteChange();
-  }
-
-  #noteOverdue(planned: PlannedRun): void {
-    this.#overdue.add(planned);
+    if (this.#stoppingMs !== undefined && this.count > 0) this.#stoppingMs += TICK_MS;
     this.#noteChange();
   }
 
   #noteChange(): void {
     if (this.#isInterrupted) return;
-    this.#changeCount++;
+    this.#hasChanged = true;
     this.#changes.signal();
   }
-}
-
-function overdueMsOf(planned: PlannedRun): number {
-  return OVERDUE_MS[planned.test.entry.machine ?? 'wasm'] * (isLong(planned) ? LONG_TEST_FACTOR : 1);
 }

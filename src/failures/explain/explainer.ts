@@ -8,8 +8,8 @@ import type { FullExplanation } from './explain-run.ts';
 import { type Examined, KeptExplanations } from './kept-explanations.ts';
 import { boundsFor, type Depth, isTraceable, type RunToExplain, recordFor } from './record-for.ts';
 
-/** Tracing so many events of a native run takes about a minute. A port may explain the failure instead, but it may also pass. */
-const TRACED_EVENTS_MAX = { withPort: 150_000, alone: 300_000 } as const;
+/** Tracing so many events of a native run takes about a minute. */
+const TRACED_EVENTS_MAX = 300_000;
 
 /** The part of an explanation that a report shows. */
 export interface ExplainedCause {
@@ -26,9 +26,7 @@ export interface ExplainerOptions extends TestRunnerOptions {
 
 /** The bounds of the record from which a report gets a cause. */
 export function causeBounds(subject: RunToExplain): Bounds {
-  const { ports = [] } = subject.plannedRun.test;
-  const tracedEventsMax = TRACED_EVENTS_MAX[ports.length > 0 ? 'withPort' : 'alone'];
-  return { ...boundsFor(subject), ...(isTraceable(subject) && { tracedEventsMax }) };
+  return { ...boundsFor(subject), ...(isTraceable(subject) && { tracedEventsMax: TRACED_EVENTS_MAX }) };
 }
 
 /** Repeats runs, and explains each failure once. */

@@ -71,7 +71,9 @@ export function withOwnTests(config: LoadedConfig, labTree: LabTree, machine: Ma
   const ofHandout = withPolicy(originalCourse(originals), policyOf(config));
   const withPorts = (test: OriginalTest): OriginalTest => {
     const ours = labs.find(({ path }) => path === test.entry.goPackage)?.ports ?? [];
-    return { ...test, ports: ours.filter((port) => repeatsTest(port, test)), ...(ours[0] && { lab: ours[0].entry }) };
+    const ports = ours.filter((port) => repeatsTest(port, test));
+    const isLong = ports.some((port) => port.isLong);
+    return { ...test, followsYear: true, ports, isLong, ...(ours[0] && { lab: ours[0].entry }) };
   };
   const added = { ...ofHandout, tests: ofHandout.tests.filter((test) => test.kind === 'original').map(withPorts) };
   if (config.originals === false) return { ...config, course: { ...course, unlisted: added.tests } };

@@ -6,7 +6,6 @@ import type { Explainer } from '../../failures/explain/explainer.ts';
 import type { NotBegun } from '../../plan/not-begun.ts';
 import type { Cause } from '../../report/causes.ts';
 import type { ReportDocument } from '../../report/document.ts';
-import type { BuildErrors } from '../../round/stand-ins.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
 import type { ProbedFile } from '../../submission/probed-file.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
@@ -19,8 +18,8 @@ export interface Project {
   /** The real path of the folder with all of the code. */
   folder: string;
   language: string;
-  /** All runs that the page lists, with the course's tests that stand in for ours after these errors. */
-  plannedRunsAfter(errors: BuildErrors): readonly PlannedRun[];
+  /** All runs that the page lists. */
+  plannedRuns: readonly PlannedRun[];
   rules: ScheduleRules;
   /** The results that the page shares with `labs test`. */
   cacheFor(submission: LoadedSubmission): ResultCache | undefined;

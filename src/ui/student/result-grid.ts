@@ -7,10 +7,8 @@ import type { Variation } from '../../harness/variation.ts';
 import { RAFT_ENTRY } from '../../labs/raft/entry.ts';
 import type { Problem, RunName } from '../../pages/student-data.ts';
 import type { NotBegun } from '../../plan/not-begun.ts';
-import { type BuildErrors, noPortResult, standsInFor } from '../../round/stand-ins.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { isSearch, type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
-import { concernsOneLab } from '../../verdict/build-errors.ts';
 import { VERDICTS } from '../../verdict/points.ts';
 import {
   type FinishedRun,
@@ -35,8 +33,6 @@ export interface Lab {
   earlier?: LabBuild | undefined;
   /** `absent`: the folder has no code for this lab. */
   problem?: Problem | 'absent' | undefined;
-  /** The error behind the problem. */
-  error?: unknown;
   /** The runs whose code is still the stub. If that is the whole lab, it is absent. */
   notBegun?: NotBegun | undefined;
   /** Has a file been saved since the last build began? */
@@ -53,7 +49,7 @@ export interface Row {
   unplanned: Slot[];
   /** The runs that have a square. */
   slots: Slot[];
-  /** Of a port: the handout's own version of the test. */
+  /** Of a port: the handout's own version of the test, which the page shows beside it. */
   own?: Row | undefined;
   /** Of a test of the handout: the lab of our tests for the same code, if the page has any. */
   ourLab?: Lab | undefined;
@@ -82,7 +78,7 @@ export interface Slot {
  * the code that they are about, and an undone change brings them back without a run.
  */
 export class ResultGrid {
-  rows: readonly Row[] = [];
+  readonly rows: readonly Row[];
   /** The lab that the student has changed last comes first. */
   labs: readonly Lab[] = [];
   readonly watched: Set<string>;
@@ -98,24 +94,13 @@ export class ResultGrid {
 
   constructor(plannedRuns: readonly PlannedRun[], chosen: readonly string[] | undefined, rules: ScheduleRules = {}) {
     this.#rules = rules;
-    this.list(plannedRuns);
-    this.#chosen = new Set(chosen);
-    this.watched = new Set(chosen ?? this.rows.map(({ part }) => part));
-  }
-
-  /** Gives each test of these runs a row. A test that has had one keeps its results. */
-  list(plannedRuns: readonly PlannedRun[]): void {
-    this.rows = [...groupBy(plannedRuns, ({ test }) => test)].map(
-      ([test, runs]) => this.#rowsById.get(test.id) ?? this.#addRow(test, runs),
-    );
+    this.rows = [...groupBy(plannedRuns, ({ test }) => test)].map(([test, runs]) => this.#addRow(test, runs));
     for (const row of this.rows) {
       row.own = this.rows.find(({ test }) => test.ports?.includes(row.test));
-      row.ourLab = this.rows.find(({ test }) => standsInFor(row.test, test))?.lab;
+      row.ourLab = this.rows.find(({ test, part }) => test.entry === row.test.lab && part === row.part)?.lab;
     }
-  }
-
-  buildErrors(): BuildErrors {
-    return new Map(this.labs.filter(({ problem }) => typeof problem === 'object').map((lab) => [lab.entry, lab.error]));
+    this.#chosen = new Set(chosen);
+    this.watched = new Set(chosen ?? this.rows.map(({ part }) => part));
   }
 
   find(id: string | undefined): Row | undefined {
@@ -163,17 +148,6 @@ export class ResultGrid {
     slot.run = { ...run, losses: [], holds: [], faults: [], nodes: [] };
     slot.code = build.code;
     this.#verdicts.set(keyOf(slot, build), { run: slot.run, work: slot.work });
-  }
-
-  /** The results of our tests that cannot be built, and for which the course's tests stand in. */
-  unported(rows: readonly Row[]): FinishedRun[] {
-    return rows.flatMap((row) => {
-      const { problem, error } = row.lab;
-      if (typeof problem !== 'object' || !concernsOneLab(error)) return [];
-      const lab = this.rows.find(({ test }) => standsInFor(test, row.test))?.lab;
-      const compiles = lab?.build !== undefined && lab.problem === undefined;
-      return compiles ? row.plannedRuns.map((each) => noPortResult(each, error)) : [];
-    });
   }
 
   /**
@@ -235,11 +209,7 @@ export class ResultGrid {
     );
     const slots = new Set([...results.keys()].map((planned) => this.#slotOf(planned)));
     const others = rows.flatMap((row) => row.slots.filter((slot) => !slots.has(slot) && !slot.skipReason));
-    return [
-      ...scheduled,
-      ...this.unported(this.activeRows()),
-      ...others.map((slot) => resultOf(slot) ?? skippedResult(plannedRunOf(slot), 'pending')),
-    ];
+    return [...scheduled, ...others.map((slot) => resultOf(slot) ?? skippedResult(plannedRunOf(slot), 'pending'))];
   }
 
   /** Asks the scheduler after a change, and gives each of its runs a square. */

@@ -9,7 +9,7 @@ import { plannedName } from '../../report/test-name.ts';
 import { isScenario, isSearch } from '../../testkit/lab-test/lab-test.ts';
 import { VERDICTS } from '../../verdict/points.ts';
 import { searchedRuns } from './idle-search.ts';
-import { hasFailed, isCurrent, isStub, type ResultGrid, type Row, type Slot } from './result-grid.ts';
+import { hasFailed, isCurrent, isStub, type Row, type Slot } from './result-grid.ts';
 import { untraced } from './seek-causes.ts';
 import { lastReport, rowState, studentCauses, studentVerdicts } from './student-verdicts.ts';
 import type { Tester } from './tester.ts';
@@ -22,7 +22,7 @@ export function studentState(tester: Tester, problems: readonly Problem[]): Stud
   const active = grid.activeRows();
   const verdicts = studentVerdicts(tester);
   const report = lastReport(grid.rows, tester);
-  const unbuilt = new Set(unbuiltAmong(active, grid).map(({ part }) => part));
+  const unbuilt = new Set(unbuiltAmong(active).map(({ part }) => part));
   const parts = config.course.parts.flatMap(({ id, title }) => {
     const rows = grid.rows.filter(({ part }) => part === id);
     if (rows.length === 0) return [];
@@ -63,11 +63,8 @@ export function studentState(tester: Tester, problems: readonly Problem[]): Stud
 }
 
 /** The rows whose code does not build. Their last runs are those of other code. */
-function unbuiltAmong(rows: readonly Row[], grid: ResultGrid): Row[] {
-  const unported = grid.unported(rows);
-  return rows.filter(
-    ({ lab, test }) => typeof lab.problem === 'object' && !unported.some(({ plannedRun }) => plannedRun.test === test),
-  );
+function unbuiltAmong(rows: readonly Row[]): Row[] {
+  return rows.filter(({ lab }) => typeof lab.problem === 'object');
 }
 
 /** The points as the terminal rounds them. @param unbuilt the ids of the parts whose code does not build. */
@@ -89,7 +86,7 @@ export function nameOf(folder: string): string {
 function statusOf(tester: Tester, rows: readonly Row[], others: readonly Problem[]): Status {
   const { grid, building, change, isPaused } = tester;
   const done = rows.flatMap(({ slots }) => slots.filter(isCurrent)).length;
-  const broken = unbuiltAmong(rows, grid);
+  const broken = unbuiltAmong(rows);
   // The compiler says the same about the handout's tests and about ours.
   const told = broken.every(({ ourLab }) => ourLab) ? broken : broken.filter(({ ourLab }) => !ourLab);
   const problems = [...new Set(told.map(({ lab }) => lab))].flatMap(({ problem }) =>
@@ -134,7 +131,7 @@ function testView(row: Row, { project: { config }, running, grid, building }: Te
     isExtra: test.isExtra,
     ...(isScenario(test) && { isScenario: true }),
     ...(isSearch(test) && { isSearch: true }),
-    name: plannedName(test, row.own ? [row.own.test] : []),
+    name: plannedName((row.own ?? row).test),
     goName: test.courseName,
     own: row.own?.test.id,
     isFurtherFailure:

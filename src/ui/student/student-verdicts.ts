@@ -17,11 +17,13 @@ import type { Tester } from './tester.ts';
 
 /** The room beside the sidebar on a laptop. */
 const CODE_COLUMNS = 88;
+/** A row with two tests shows the first of these that one of them has. */
+const ROW_VERDICTS = ['failed', 'undecided', 'passed'] as const;
 
 /** The notes and the causes of some tests, as `labs test` would report them. They stay after a save, until there are newer ones. */
 export function studentCauses(rows: readonly Row[], tester: Tester): Pick<Status, 'notes' | 'causes' | 'next'> {
-  const { grid, project } = tester;
-  const built = rows.filter((row) => row.lab.problem === undefined || grid.unported([row]).length > 0);
+  const { project } = tester;
+  const built = rows.filter((row) => row.lab.problem === undefined);
   const document = lastReport(built, tester);
   const found = causesOf(document);
   const runs = document.parts.flatMap(({ tests }) => tests);
@@ -55,21 +57,22 @@ export function studentVerdicts({ grid, building, project }: Tester): Map<string
 }
 
 /** The report of the last runs of some rows. Their states, their points and the costs of their errors all come from it. */
-export function lastReport(rows: readonly Row[], { grid, project }: Tester): ReportDocument {
-  const results = rows.flatMap((row) => {
-    const unported = grid.unported([row]);
-    return unported.length > 0 ? unported : row.slots.flatMap(lastResultOf);
-  });
-  return documentOf(results, project);
+export function lastReport(rows: readonly Row[], { project }: Tester): ReportDocument {
+  return documentOf(
+    rows.flatMap(({ slots }) => slots.flatMap(lastResultOf)),
+    project,
+  );
 }
 
 /** The verdict on a row's test together with its original. @param runs those of {@link lastReport}, by their tests. */
 export function rowState(row: Row, runs: ReadonlyMap<string, readonly TestReport[]>): TestView['state'] {
   const rows = [row, row.own ?? []].flat();
   const tests = rows.flatMap(({ test }) => runs.get(test.id) ?? []);
-  const { verdict = 'skipped', isPending = false } = judge({ parts: [{ tests }] }).tests[0] ?? {};
+  const judged = judge({ parts: [{ tests }] }).tests;
+  const verdict = ROW_VERDICTS.find((each) => judged.some((test) => test.verdict === each)) ?? 'skipped';
   const isOpen =
-    isPending || rows.some(({ slots }) => slots.some((slot) => slot.isExtra && !slot.run && !slot.skipReason));
+    judged.some((test) => test.isPending) ||
+    rows.some(({ slots }) => slots.some((slot) => slot.isExtra && !slot.run && !slot.skipReason));
   return isOpen && (verdict === 'passed' || verdict === 'skipped') ? 'open' : verdict;
 }
 

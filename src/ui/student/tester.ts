@@ -51,7 +51,7 @@ export class Tester extends EventEmitter {
     super();
     this.setMaxListeners(0);
     this.project = project;
-    this.grid = new ResultGrid(project.plannedRunsAfter(new Map()), project.parts, project.rules);
+    this.grid = new ResultGrid(project.plannedRuns, project.parts, project.rules);
     // A search takes turns with the student's code and the reference.
     this.#workers = new IdleWorkers(Math.max(2, project.jobs));
     this.#noteStubs();
@@ -215,12 +215,10 @@ export class Tester extends EventEmitter {
       if (!lab.isStale) this.#noteError(lab, error);
     }
     this.building = undefined;
-    this.grid.list(this.project.plannedRunsAfter(this.grid.buildErrors()));
     this.update();
   }
 
   #noteError(lab: Lab, error: unknown): void {
-    lab.error = error;
     // Code is missed if it has been there, or if the student has named its part.
     const isNamed = this.grid.rows.some((row) => row.lab === lab && this.project.parts?.includes(row.part));
     const isMissed = !isStub(lab) && (lab.build !== undefined || isNamed);

@@ -6,7 +6,7 @@ import { blameNatively } from '../../../src/execution/holds/blame-natively.ts';
 import { withHoldRuns } from '../../../src/execution/holds/hold-runs.ts';
 import { isHeldOriginal } from '../../../src/verdict/run-result.ts';
 import { judgeRun } from '../../../src/verdict/run-rulings.ts';
-import { nameOf, OURS, originals, PIPE, playAll, runWith } from './scheduled.ts';
+import { nameOf, OURS, originals, playAll, runWith, SEARCHING } from './scheduled.ts';
 
 const HOLDS = Array.from({ length: 100 }, (_, at) => ({ hold: { at: `a.go:${at}`, ms: 5 }, atMs: at, after: '' }));
 
@@ -58,19 +58,19 @@ describe('the course’s tests with holds', () => {
   const others = ({ made }) => made.filter((each) => !isHeldOriginal(each)).map(nameOf);
 
   test('share the budget of the further seeds', () => {
-    const { made } = playAll(plan, PIPE, ({ test }) => test.original && runWith('passed', 50_000));
+    const { made } = playAll(plan, SEARCHING, ({ test }) => test.original && runWith('passed', 50_000));
     const further = made.filter(({ test, seed }) => test.original && seed > 1);
     expect(further.map(isHeldOriginal)).toEqual([false, false, false, true, true]);
   });
 
   test('end at a test’s first failure, which changes no other run', () => {
-    const failing = playAll(plan, PIPE, (each) => (isHeldOriginal(each) ? runWith('failed') : undefined));
+    const failing = playAll(plan, SEARCHING, (each) => (isHeldOriginal(each) ? runWith('failed') : undefined));
     expect(failing.made.filter(isHeldOriginal)).toHaveLength(originals().length);
-    expect(others(failing)).toEqual(others(playAll(plan, PIPE, () => undefined)));
+    expect(others(failing)).toEqual(others(playAll(plan, SEARCHING, () => undefined)));
   });
 
   test('do not run while one of them fails without holds', () => {
-    const { made } = playAll(plan, PIPE, (each) =>
+    const { made } = playAll(plan, SEARCHING, (each) =>
       nameOf(each) === 'TestReElection3A 2' ? runWith('failed') : undefined,
     );
     expect(made.filter(isHeldOriginal)).toEqual([]);

@@ -47,11 +47,10 @@ test('the search comes after all runs that count', () => {
   expect(runs.slice(runs.indexOf('search 1000')).filter((name) => !name.startsWith('search'))).toEqual([]);
 });
 
-test('after an error of a cheap port, only a failing test gets its port', () => {
-  const runs = { 'initial-election 1': { ...runWith('failed'), courseStatus: 'passed' } };
-  const untilVerdict = firstRuns(`initial-election ${NAMES['3A'].join(' ')}`);
-  expect(made({ part: '3A', machine: 'wasm', runs })).toEqual(untilVerdict);
-  const both = { ...runs, 'TestReElection3A 1': runWith('failed') };
-  const rules = { ...TERMINAL, seeksPlace: true };
-  expect(made({ part: '3A', machine: 'wasm', runs: both, rules })).toEqual([...untilVerdict, 're-election 1']);
+test('where no failure ends the command, the long tests come first, and those with short runs stay for the end', () => {
+  const runs = made({ rules: {} });
+  const testOf = (name) => course.tests.find(({ id }) => id === `4B/${name.split(' ')[0]}`) ?? {};
+  const areLong = runs.map((name) => testOf(name).isLong === true && testOf(name).shortRuns === undefined);
+  expect(areLong.lastIndexOf(true)).toBe(areLong.indexOf(false) - 1);
+  expect(runs.indexOf('swarm 1')).toBeGreaterThan(runs.indexOf('concurrent 3'));
 });

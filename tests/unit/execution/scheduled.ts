@@ -23,12 +23,13 @@ export const OURS = withSearchRuns(
 
 /** The rules of `labs test` in a pipe, and in a terminal. */
 export const PIPE = {
-  addsSeeds: true,
-  settlesDoubts: true,
+  addsSeeds: 'to failing',
   seeksLuck: true,
   endsAtLimits: true,
   skipsStalls: true,
 };
+/** The same with `--search`. */
+export const SEARCHING = { ...PIPE, addsSeeds: 'to all' };
 export const TERMINAL: ScheduleRules = { ...PIPE, stopsAt: 'course' };
 
 export const COURSE_NAMES = ['TestInitialElection3A', 'TestReElection3A', 'TestManyElections3A'];
@@ -50,7 +51,8 @@ export function originals(names = COURSE_NAMES, machine: MachineName = 'native')
     const original = { id, name, package: 'src/raft1', digest: '', ...(machine === 'native' && { machine }) };
     const test = { ...OF_EVERY_ORIGINAL, id, name: id, title: name, courseName: name, entry, original };
     const ports = course.tests.filter(({ courseName }) => courseName === name);
-    return { test: { ...test, kind: 'original', ports, lab }, seed: 1 };
+    const isLong = ports.some((port) => port.isLong);
+    return { test: { ...test, kind: 'original', followsYear: true, isLong, ports, lab }, seed: 1 };
   });
 }
 

@@ -4,7 +4,7 @@ import type { LabTest } from '../../../src/testkit/lab-test/lab-test.ts';
 import { EMPTY_RUN, type RunResult } from '../../../src/verdict/run-result.ts';
 
 const [first, second, third, ofOtherPart] = ['2A/a', '2A/b', '2A/c', '2B/a'].map(
-  (id) => ({ id, ports: [] }) as LabTest,
+  (id) => ({ id, followsYear: true }) as LabTest,
 );
 
 const runWith = (failure) => ({ ...EMPTY_RUN, failure }) as unknown as RunResult;
@@ -33,7 +33,7 @@ test.each(['endless', 'busy'])('one %s loop skips the later runs of its part', (
   ]);
 });
 
-test('one of the handout’s tests that hangs skips the later ones, but only if ports follow', () => {
+test('one of the handout’s tests that hangs skips the later ones, but only in a year’s course', () => {
   const skipsAfter = (plannedRun, status) => {
     const stalled = new StalledTests();
     stalled.note(plannedRun, 0, { ...EMPTY_RUN, status, events: 100_000, virtualMs: 600_000 });

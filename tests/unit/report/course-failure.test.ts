@@ -1,6 +1,6 @@
 import { Chalk } from 'chalk';
 import { describe, expect, test } from 'vitest';
-import { causeRows, causeText } from '../../../src/report/cause-text.ts';
+import { causeText } from '../../../src/report/cause-text.ts';
 import { causesOf } from '../../../src/report/causes.ts';
 import type { FailureReport } from '../../../src/report/document.ts';
 import { TEST_PASSES } from '../../../src/testkit/lab-test/test-run.ts';
@@ -34,20 +34,22 @@ function causesWith(original: Facts, port: Facts) {
 }
 
 describe('the failure of the course’s test', () => {
-  test('keeps its message and stack when a port adds lines, which are marked as another run', () => {
+  test('keeps its message and stack, and takes nothing from our tests', () => {
     const causes = causesWith({}, breaking('vote once'));
     expect(causes.map((cause) => causeText(cause, { paint: PLAIN })).join('\n\n')).toMatchInlineSnapshot(`
-      "the course’s test fails: no agreement
+      "error: no agreement
+        details   two votes
         where     at one (test.go:5)
-      The rest is from another run, our version of this test:
+        hint      persist votedFor
+        fails     TestAgree; the course’s checks fail
+
       raft.go:7:2: error: server 6 voted twice
         step      a wrong step
         expected  one vote
         actual    two votes
         hint      vote once
-        fails     TestAgree; costs 2 points"
+        fails     3B/agree; costs 2 points"
     `);
-    expect(causeRows(causes[0])).toContainEqual(['course', 'TestAgree fails: no agreement\nat one (test.go:5)']);
   });
 
   test.each<[string, Facts, Facts]>([
@@ -59,8 +61,8 @@ describe('the failure of the course’s test', () => {
     ['breaks another rule', breaking('persist'), breaking('vote once')],
   ])('comes first and alone if its port %s', (_, original, port) => {
     expect(causesWith(original, port)).toMatchObject([
-      { run: { id: ORIGINAL }, failsCourse: [ORIGINAL], course: undefined },
-      { run: { id: PORT }, failsCourse: undefined, course: undefined },
+      { run: { id: ORIGINAL }, failsCourse: [ORIGINAL] },
+      { run: { id: PORT }, failsCourse: undefined },
     ]);
   });
 
@@ -71,9 +73,9 @@ describe('the failure of the course’s test', () => {
     );
   });
 
-  test('needs no other run if it has the same place, and costs the port’s points', () => {
+  test('is one error with that of our test if both crash at the same line', () => {
     expect(causesWith(crashAt(1), crashAt(1))).toMatchObject([
-      { run: { id: ORIGINAL }, course: undefined, outcomes: [{ points: 2 }] },
+      { run: { id: ORIGINAL }, outcomes: [{ points: 0 }, { points: 2 }] },
     ]);
   });
 });
@@ -81,12 +83,12 @@ describe('the failure of the course’s test', () => {
 test('guesses and recent events are left to labs explain', () => {
   const lastMoments = [{ atMs: 5, who: '', text: 'crash server 1', lines: [] }];
   const lines = [1, 2, 3].map((line) => ({ ...lineAt(line), certainty: 'guess' as const }));
-  const [cause] = causesWith({}, showing({ lines, lastMoments }));
+  const [, cause] = causesWith({}, showing({ lines, lastMoments }));
   expect(causeText(cause, { paint: PLAIN })).not.toMatch(/x\+\+|crash server/);
 });
 
 test('a report of an earlier release, which has no excerpts, still quotes its proved line', () => {
-  const [cause] = causesWith({}, showing({ lines: [lineAt(7)], place: lineAt(7) }));
+  const [, cause] = causesWith({}, showing({ lines: [lineAt(7)], place: lineAt(7) }));
   expect(causeText(cause, { paint: PLAIN })).toContain('> 7 │ x++');
 });
 

@@ -15,7 +15,7 @@ import { ResultGrid } from '../../../src/ui/student/result-grid.ts';
 import { studentVerdicts } from '../../../src/ui/student/student-verdicts.ts';
 import { judgeOriginalRun } from '../../../src/verdict/run-rulings.ts';
 import { checkProperty } from '../../property.ts';
-import { COURSE_NAMES, OURS, originals, PIPE, playAll, runWith, TERMINAL } from '../execution/scheduled.ts';
+import { COURSE_NAMES, OURS, originals, PIPE, playAll, runWith, SEARCHING, TERMINAL } from '../execution/scheduled.ts';
 
 const options = { course: '2026', reporter: 'text', submission: packagePath('reference', 'labs') };
 const listing = makePlan('list', [], options);
@@ -53,44 +53,52 @@ function tallyFrom(lines) {
       'passed',
       'failed',
     );
-    const [, count = 0, from, to] = /^(?:our versions? of )?(\d+) (\w+) tests? (\w+)/.exec(line) ?? [];
+    const [, count = 0, from, to] = /^(\d+) (\w+) tests? (\w+)/.exec(line) ?? [];
     move(count, kindOf(from), kindOf(to));
   }
   return tally;
 }
 
-describe('a test of the course and its port count as one', () => {
+describe('a test of the course and our version of it count apart', () => {
   const FAILING = ['failed', 'timeout', 'livelock', 'crashed', 'build-error'];
-  const COURSE = { passed: ['passed'], failed: FAILING, open: ['skipped', 'oom', 'inconclusive', 'harness-error'] };
-  /** The port's ends, and then the tally and the exit code for each of the course's three verdicts. */
-  const TABLE = [
-    [['passed'], { passed: 'passed 0', failed: 'failed 1', open: 'passed 0' }],
-    [[...FAILING, 'oom', 'stricter'], { passed: 'failed 1', failed: 'failed 1', open: 'failed 1' }],
-    [['inconclusive'], { passed: 'failed 4', failed: 'failed 1', open: 'failed 4' }],
-    [['harness-error'], { passed: 'failed 3', failed: 'failed 3', open: 'failed 3' }],
-    [['stopped'], { passed: 'skipped 4', failed: 'failed 1', open: 'skipped 4' }],
-    [['skipped'], { passed: 'passed 0', failed: 'failed 1', open: 'skipped 4' }],
+  /** The ends of a test, its place in the tally, and its exit code. */
+  const OF_COURSE = [
+    [['passed'], 'passed', 0],
+    [FAILING, 'failed', 1],
+    [['oom', 'inconclusive', 'harness-error'], 'skipped', 0],
+    [['skipped'], 'skipped', 4],
+  ];
+  const OF_OURS = [
+    [['passed'], 'passed', 0],
+    [[...FAILING, 'oom', 'stricter'], 'failed', 1],
+    [['inconclusive'], 'failed', 4],
+    [['harness-error'], 'failed', 3],
+    [['stopped', 'skipped'], 'skipped', 4],
   ];
   const pairs = STATUSES.flatMap((own) => [...STATUSES, 'stricter', 'stopped'].map((port) => [own, port]));
 
-  test.each(pairs)('if the test is %s and its port is %s', (own, port) => {
+  test.each(pairs)('if the test is %s and our version is %s', (own, port) => {
     const results = [
       [OURS[0], port],
       [originals()[0], own],
     ].map(([plannedRun, kind]) => ({ plannedRun, run: endOf(plannedRun, kind) }));
     const document = makeDocument(results, context);
-    const state = Object.keys(COURSE).find((key) => COURSE[key].includes(own));
-    const isUnjudged = state === 'open' && own !== 'skipped' && port === 'skipped';
-    const [counted, exitCode] = (isUnjudged ? 'failed 4' : TABLE.find(([ends]) => ends.includes(port))[1][state]).split(
-      ' ',
-    );
-    const tally = { passed: 0, failed: 0, skipped: 0, [counted]: 1 };
-    expect(judge(document)).toMatchObject({ tally, exitCode: Number(exitCode) });
-    expect(linesOf(document)[0].state).toBe(isUnjudged ? 'failed' : state);
+    const rows = [OF_COURSE.find(([ends]) => ends.includes(own)), OF_OURS.find(([ends]) => ends.includes(port))];
+    const tally = { passed: 0, failed: 0, skipped: 0 };
+    for (const [, counted] of rows) tally[counted]++;
+    const exitCode = [3, 1, 4, 0].find((code) => rows.some((row) => row[2] === code));
+    expect(judge(document)).toMatchObject({ tally, exitCode });
+    expect(linesOf(document)[0].state).toBe(rows[0][1] === 'skipped' ? 'open' : rows[0][1]);
     expect(tallyFrom(linesOf(document))).toEqual(tally);
     expect(text.render(document)).not.toContain('costs no points');
-    if (state === 'failed' && port === 'passed')
-      expect(text.render(document)).toContain('differ from the course’s verdict');
+    expect(text.render(document).includes('differ from the course’s verdict')).toBe(
+      FAILING.includes(own) && port === 'passed',
+    );
+  });
+
+  test('a test of the course that labs cannot judge has no verdict if it runs alone', () => {
+    const [plannedRun] = originals();
+    expect(judge(makeDocument([{ plannedRun, run: endOf(plannedRun, 'oom') }], context)).exitCode).toBe(4);
   });
 });
 
@@ -125,7 +133,7 @@ checkProperty(
   'the terminal, CI and JSON agree in any order of arrival, their counts add up, and a tick is final',
   fc.property(
     COMMANDS,
-    fc.constantFrom(PIPE, TERMINAL, { stopsAt: 'any', addsSeeds: true }, {}),
+    fc.constantFrom(PIPE, SEARCHING, TERMINAL, { stopsAt: 'any', addsSeeds: 'to all' }, {}),
     ({ plan, runOf, picks }, rules) => {
       const ticked = new Set();
       const pick = ({ due, results }) => {

@@ -27,7 +27,7 @@ const CLOSING = {
 const FAILS = runWith('failed');
 
 /** The report on 3A if the runs with these names do not simply pass. */
-function reportOn(runs, { handout = originals(), rules = TERMINAL } = {}) {
+function reportOn(runs, { handout = originals(), rules = { ...TERMINAL, addsSeeds: 'to all' } } = {}) {
   const runOf = (each) => judgeOriginalRun(each.test, runs[nameOf(each)] ?? runWith());
   return makeDocument(playAll([...OURS, ...handout], rules, runOf).results, context);
 }
@@ -55,20 +55,20 @@ test.each([
     '✗ 3A: 1 of the course’s 3 tests fails: TestReElection3A, in 1 of 3 runs. Our stricter tests run once it passes.',
   ],
   [{ 'two-candidates 1': FAILS }, '✗ 3A: the course’s 3 tests pass, but our stricter test 3A/two-candidates fails.'],
-  [{ 're-election 1': FAILS }, '✗ 3A: the course’s 3 tests pass, but our version of TestReElection3A fails.'],
+  [{ 're-election 1': FAILS }, '✗ 3A: the course’s 3 tests pass, but our test 3A/re-election fails.'],
 ])('verdict %# says what has failed', (runs, verdict) => {
   expect(verdictOf(reportOn(runs))).toBe(verdict);
 });
 
-test('an interruption gives no tick, although every test has passed once', () => {
+test('an interruption gives no tick while seeds of the course’s tests are to come', () => {
   const handout = originals();
   const ended = handout.map((plannedRun) => [
     plannedRun,
     { plannedRun, run: judgeOriginalRun(plannedRun.test, runWith()), work: 1 },
   ]);
-  const results = [...schedule([...OURS, ...handout], new Map(ended), TERMINAL).results.values()].map((each) =>
-    isPending(each.run) ? skippedResult(each.plannedRun, 'interrupted') : each,
-  );
+  const results = [
+    ...schedule([...OURS, ...handout], new Map(ended), { ...TERMINAL, addsSeeds: 'to all' }).results.values(),
+  ].map((each) => (isPending(each.run) ? skippedResult(each.plannedRun, 'interrupted') : each));
   expect(verdictOf(makeDocument(results, context))).toBe('– 3A: the course’s 3 tests pass so far.');
 });
 
@@ -114,12 +114,12 @@ checkProperty(
   30,
 );
 
-test('a test is called fixed once, although its port has not run again', () => {
+test('each test is called fixed once, when it has passed again', () => {
   const folder = folderWith({});
   const fixedIn = (document) => noteLastRun(folder, document, causesOf(document), {}).fixed;
   fixedIn(reportOn({ 'TestReElection3A 1': FAILS, 're-election 1': FAILS }, { rules: PIPE }));
   expect(fixedIn(reportOn({ 'TestManyElections3A 1': FAILS }))).toEqual(['TestReElection3A']);
-  expect(fixedIn(reportOn({}))).toEqual(['TestManyElections3A']);
+  expect(fixedIn(reportOn({}))).toEqual(['3A/re-election', 'TestManyElections3A']);
 });
 
 test('the list of tests ends with the same verdict and command', () => {

@@ -13,13 +13,7 @@ const PORT = { id: '2B/backup', goName: 'TestBackup2B', suite: 'course' };
 
 test.each([
   ['a port by itself', PORT, '2B/backup', '', ' [TestBackup2B]'],
-  [
-    'a port beside its original',
-    { ...PORT, portOf: '2B/TestBackup2B' },
-    'TestBackup2B',
-    ' [TestBackup2B]',
-    ' [TestBackup2B]',
-  ],
+  ['a port beside its original', { ...PORT, portOf: '2B/TestBackup2B' }, '2B/backup', ' [TestBackup2B]', ' [TestBackup2B]'],
   [
     'an original',
     { ...PORT, id: '2B/TestBackup2B', suite: 'handout' },
@@ -36,7 +30,7 @@ test.each([
 
 test.each([
   ['by itself', [], [/^ +ok +3A\/re-election /]],
-  ['beside its original', originals(), [/^ +ok +ours +TestReElection3A /, /^ +ok +course +TestReElection3A /]],
+  ['beside its original', originals(), [/^ +ok +ours +3A\/re-election /, /^ +ok +course +TestReElection3A /]],
 ])('while tests run, the list has one name for a port %s', async (_, handout, lines) => {
   const context = runContext(makePlan('list', [], { course: '2026', submission: packagePath('reference', 'labs') }));
   const log = vi.spyOn(console, 'log').mockImplementation(() => {});

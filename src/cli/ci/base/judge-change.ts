@@ -1,37 +1,23 @@
 import { existsSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { LabsError } from '../../../base/errors.ts';
-import { uniqueBy } from '../../../base/group-by.ts';
 import { shownPath } from '../../../base/paths.ts';
 import { shellWord } from '../../../base/shell-word.ts';
-import { unbuiltRun } from '../../../execution/unbuilt-run.ts';
 import { isInCi } from '../../../plan/allows-cache.ts';
 import { type Plan, withOnlyTests } from '../../../plan/plan.ts';
 import { skippedNotes } from '../../../plan/scenarios/names.ts';
 import type { ComparedTest } from '../../../report/base-schema.ts';
 import { joinDocuments, keepTests } from '../../../report/combine-documents.ts';
 import type { ReportDocument } from '../../../report/document.ts';
-import { judge } from '../../../report/judgement.ts';
 import { outcomesOf } from '../../../report/test-outcome.ts';
-import { judgeResult } from '../../../verdict/judge-results.ts';
-import { type FinishedRun, isPending } from '../../../verdict/run-result.ts';
 import { git } from '../../git.ts';
 import { inFolder } from '../in-folder.ts';
-import {
-  type CiResult,
-  type Explain,
-  explainingIn,
-  type PlanResult,
-  type Review,
-  requiredIds,
-  withNeededStandIns,
-} from '../run-plan.ts';
+import { type CiResult, type Explain, explainingIn, type PlanResult, requiredIds } from '../run-plan.ts';
 import { basePlan, type Request } from './base-plan.ts';
 import { type Comparison, compareFailures, hasFailed } from './compare-failures.ts';
 import { PlanComparison } from './compare-plans.ts';
 import { gapsInCode, refuseGaps } from './gaps.ts';
 import { hasOtherPackages, lendPackages } from './lend-packages.ts';
-import { playQuietly } from './play-quietly.ts';
 import { type Base, findCommit } from './read-base.ts';
 import { contentOf } from './tester-files.ts';
 import { checkoutTree } from './tree.ts';
@@ -44,7 +30,7 @@ const OTHER_PACKAGES =
 
 interface Job extends Request {
   base: Base;
-  run(plan: Plan, review?: Review): Promise<PlanResult>;
+  run(plan: Plan): Promise<PlanResult>;
 }
 
 /** The change's code under one side's plan. */
@@ -57,23 +43,12 @@ interface Pass extends PlanResult {
   failedEdits?: readonly string[];
 }
 
-const LOST = {
-  problem: 'our tests no longer build',
-  hint: 'the base requires our tests of this lab, too, so undo the edit that keeps them from building',
-};
-const UNTRIED = {
-  problem: 'our tests do not build, and could not be tried on the base',
-  hint: 'run the job again: the course’s tests may decide alone only if ours do not build on the base either',
-};
-
 /** Runs all that the base or the change requires, and tells for each failure whether the base has it, too. */
-export async function judgeChange(plan: Plan, given: Job): Promise<CiResult> {
-  const { base } = given;
-  const ofBase = await basePlan(base, plan, given);
-  const before = ofBase && (await baseSide(ofBase, base));
+export async function judgeChange(plan: Plan, job: Job): Promise<CiResult> {
+  const { base } = job;
+  const ofBase = await basePlan(base, plan, job);
+  const before = ofBase && { plan: ofBase, tree: base.tree };
   const after = { plan, tree: checkoutTree() };
-  const review = before && portsReview(before, base);
-  const job = { ...given, run: (each: Plan) => given.run(each, review) };
   const lost = before && new PlanComparison(before, after);
   const passes =
     before && lost && !lost.isAllCovered()
@@ -123,23 +98,6 @@ export async function judgeChange(plan: Plan, given: Job): Promise<CiResult> {
   return { document: { ...document, ...comparison }, required, explain: hasFailures ? explain : undefined };
 }
 
-function portsReview(before: Side, base: Base): Review {
-  return async (made) => {
-    const results = await withLostPorts(before, made);
-    const isExcused = results.some(({ run }) => run.skipReason === 'no-port');
-    if (isExcused) refuseGaps(base, gapsInCode(base, before.plan.workspace));
-    return results;
-  };
-}
-
-/** The base's plan tests the change's code, so that code decides whether the plan needs its stand-ins. */
-async function baseSide(plan: Plan, { tree, repository }: Base): Promise<Side> {
-  const side = { plan, tree };
-  if (plan.standIns.length === 0) return side;
-  requireFolderOf(side);
-  return { plan: await withNeededStandIns(plan, withCode(side, checkoutTree(), repository).plan.workspace), tree };
-}
-
 /** Runs the base's plan, and then what the change's plan adds to it. Each test ends up in one of the documents. */
 async function runBoth(
   { before, after, lost }: { before: Side; after: Side; lost: PlanComparison },
@@ -153,7 +111,7 @@ async function runBoth(
   const added = new PlanComparison(after, before);
   const tests = after.plan.tests.filter((each) => !added.isCovered(each) && !settled.includes(each.test.id));
   if (tests.length === 0) return [first];
-  // The ports of a test answer for it where labs cannot judge it.
+  // One of the course's tests that labs cannot judge is skipped only beside our tests.
   const ids = tests.flatMap(({ test }) => [test, ...(test.ports ?? [])].map(({ id }) => id));
   const second = await runSide({ ...after, plan: withOnlyTests(after.plan, ids) }, [], job);
   const red = redIds(second.document);
@@ -212,14 +170,8 @@ function redIds(document: ReportDocument): string[] {
   return outcomesOf(document).flatMap(({ id, verdict }) => (verdict === 'failed' || verdict === 'undecided' ? id : []));
 }
 
-/** A test of the handout and its ports count as one. If it fails itself, it stands for them. */
 async function compareWithBase(pass: Pass, required: ReadonlySet<string>, base: Base): Promise<Comparison['tests']> {
-  const failing = outcomesOf(pass.document).flatMap(({ id, shown }) =>
-    hasFailed(shown) && required.has(id) ? id : [],
-  );
-  const ids = judge(pass.document).tests.flatMap(
-    (test) => [test, ...test.runs].find(({ id }) => failing.includes(id))?.id ?? [],
-  );
+  const ids = outcomesOf(pass.document).flatMap(({ id, shown }) => (hasFailed(shown) && required.has(id) ? id : []));
   if (ids.length === 0) return [];
   const change = { ...pass.side, plan: withOnlyTests(pass.side.plan, ids) };
   const { language, folder } = change.plan.workspace.submission;
@@ -254,29 +206,4 @@ function replaySetup({ repository, commit }: Base, ruleFiles: readonly string[])
   return commands.length === 0 || process.cwd() === repository
     ? commands
     : [...commands, `cd ${wordOf(process.cwd())}`];
-}
-
-/**
- * Our tests are normally skipped if only the course's tests build. Unless the base has the same trouble, they are undecided
- * instead: otherwise a change could get rid of them by renaming a method.
- */
-export async function withLostPorts(
-  base: Side,
-  { results, isolation }: Pick<PlanResult, 'results' | 'isolation'>,
-): Promise<FinishedRun[]> {
-  const skipped = new Set(
-    results.flatMap(({ plannedRun, run }) => (run.skipReason === 'no-port' ? plannedRun.test.id : [])),
-  );
-  const wanted = base.plan.tests.filter(({ test, isRequired }) => isRequired && skipped.has(test.id));
-  const trials = uniqueBy(wanted, ({ test }) => test.entry).map((each) => ({ ...each, runs: each.runs.slice(0, 1) }));
-  const { results: onBase } = await playQuietly(base, trials, { isolation });
-  const tried = onBase.filter(({ run }) => !isPending(run) && run.status !== 'harness-error');
-  return results.map((result) => {
-    const planned = wanted.find(({ test }) => test.id === result.plannedRun.test.id);
-    const trial = tried.find(({ plannedRun }) => plannedRun.test.entry === planned?.test.entry);
-    if (planned === undefined || trial?.run.failure?.kind === 'build') return result;
-    const { problem, hint } = trial ? LOST : UNTRIED;
-    const run = unbuiltRun(`${problem}\n${result.run.whyNoPort}`, { hint });
-    return judgeResult({ ...result, run }, { isLostSinceBase: true });
-  });
 }

@@ -31,7 +31,7 @@ export async function playQuietly(
   if (tools.signal?.aborted) return { results: [], trouble: OUT_OF_TIME };
   const rules = {
     ...plan.settings.rules,
-    addsSeeds: false,
+    addsSeeds: undefined,
     seeksLuck: false,
     endsAtLimits: false,
   };
@@ -57,9 +57,8 @@ export async function playQuietly(
     if (tools.signal?.aborted) trouble = OUT_OF_TIME;
     else noteTrouble(error as Error);
   }
-  for (const lab of new Set(tests.flatMap((each) => (builds?.hasError(each) ? each.test.entry : [])))) {
-    const error = await builds?.errorOf(lab);
-    if (error === undefined || !mayBuildElsewhere(error)) continue;
+  for (const [lab, error] of builds?.errors ?? []) {
+    if (!mayBuildElsewhere(error)) continue;
     noteTrouble(error);
     soFar = soFar.filter(({ plannedRun }) => plannedRun.test.entry !== lab);
   }
