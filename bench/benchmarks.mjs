@@ -9,6 +9,7 @@ export const BENCHMARKS = [
   'search',
   'races',
   'edit-loop',
+  'cores',
   'questions',
   'vitest',
   'builds',

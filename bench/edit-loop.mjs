@@ -70,11 +70,9 @@ async function inTurn(students, task) {
   return results;
 }
 
-/** The baseline needs only its compiled library. */
-async function warmUp([ours, ...others], { parts }, { brief }) {
-  const short = [...parts, ...SHORT];
-  await ours.test(brief ? short : parts);
-  await inTurn(others, (student) => student.test(short));
+/** Both versions get warm workers. */
+async function warmUp(students, { parts }, { brief }) {
+  await inTurn(students, (student) => student.test(brief ? [...parts, ...SHORT] : parts));
 }
 
 async function* verdict(students, subject, options) {
@@ -87,6 +85,7 @@ async function* verdict(students, subject, options) {
       return student.test(parts);
     });
     yield { what: 'after an edit', of: exitCodes(edited), figures: edited.map(({ seconds }) => seconds) };
+    yield { what: 'its CPU time', figures: edited.map(({ cpuS }) => cpuS) };
   }
   yield { what: 'peak of a worker', figures: edited.map(({ workerBytes }) => workerBytes / 1e6), unit: 'MB' };
   const unedited = await inTurn(options.brief ? students.slice(0, 1) : students, (student) => student.test(parts));

@@ -77,13 +77,14 @@ export class Student {
    * @param {'failure' | 'verdict'} [stopsAt] presses Ctrl-C as soon as this is on the screen.
    * @returns {Promise<Timing>}
    */
-  async test(words, stopsAt) {
+  async test(words, stopsAt, { nodeOptions = [], env = {} } = {}) {
     const cpuBeforeS = this.#usedCpuS();
-    const command = [process.execPath, join(this.#clone, 'bin', 'labs.js'), 'test', ...words].map(shellWord).join(' ');
+    const program = [process.execPath, ...nodeOptions, join(this.#clone, 'bin', 'labs.js')];
+    const command = [...program, 'test', ...words].map(shellWord).join(' ');
     const startMs = performance.now();
     const child = spawn('script', ['-qec', `stty cols 120 rows 50; exec ${command}`, '/dev/null'], {
       cwd: this.folder,
-      env: this.#env,
+      env: { ...this.#env, ...env },
     });
     const timing = { failureS: undefined, workerBytes: 0 };
     const now = () => ({

@@ -2,6 +2,7 @@ import { known } from '../base/assert.ts';
 import type { LabsError } from '../base/errors.ts';
 import { shownPath } from '../base/paths.ts';
 import { shownLine } from '../base/shown-text.ts';
+import { timedWork } from '../base/timed-work.ts';
 import { unbuiltRun } from '../execution/unbuilt-run.ts';
 import type { CodeOptions } from '../plan/options.ts';
 import { type Plan, runsOf } from '../plan/plan.ts';
@@ -147,7 +148,10 @@ export class Builds {
   async #load(labs: readonly LabEntry[]): Promise<LoadedSubmission> {
     const { workspace, settings } = this.#plan;
     const runs = runsOf(this.#plan).filter(({ test }) => labs.includes(test.entry));
-    const code = await loadCode(runs, this.options, workspace, this.#sandbox);
+    const isOriginal = runs.some(({ test }) => test.original !== undefined);
+    const code = await timedWork({ kind: 'build', isOriginal }, () =>
+      loadCode(runs, this.options, workspace, this.#sandbox),
+    );
     for (const path of code.inputs) this.#inputs.add(path);
     return settings.command !== 'ci' && showsOneRun(settings) ? code.withOwnVariables() : code;
   }

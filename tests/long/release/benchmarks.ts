@@ -27,7 +27,11 @@ export const WITH_GO: Results = {
   'handout-modules': [/^without modules: .*\nwith testify: .*\nratio: /m, HAS_SANDBOX && hasGo()],
   races: [/^# races\n\w+: .*\n1 tests: [\d.]+ s without, [\d.]+ s with/, hasGo()],
   'edit-loop': [
-    /after an edit: [\d.]+ s\n.*peak of a worker: [1-9]\d* MB\n.*no edit: [\d.]+ s/,
+    /after an edit: [\d.]+ s\n.*CPU time: [\d.]+ s\n.*peak of a worker: [1-9]\d* MB\n.*no edit: [\d.]+ s/,
+    hasGo() && process.platform === 'linux',
+  ],
+  cores: [
+    /measured on 2 cores: [\d.]+ s\n( {2}computed for \d cores: [\d.]+ s, .*\n){3}/,
     hasGo() && process.platform === 'linux',
   ],
   builds: [
