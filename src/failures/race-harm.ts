@@ -1,8 +1,8 @@
-import { showNumber } from '../base/show-number.ts';
 import type { TestRunner } from '../execution/test-runner.ts';
 import { tokenOf } from '../execution/token.ts';
 import type { Hold } from '../harness/nodes/hold.ts';
 import { NO_DATA_RACE } from '../testkit/lab-test/data-races.ts';
+import { type Remark, remark } from '../testkit/lab-test/remarks.ts';
 import type { RunFailure } from '../testkit/lab-test/test-run.ts';
 import { withRemark } from '../testkit/lab-test/worded.ts';
 import type { FinishedRun, PlannedRun, RunResult } from '../verdict/run-result.ts';
@@ -55,17 +55,22 @@ function isPlain({ variation }: PlannedRun, { failure }: RunResult): boolean {
   );
 }
 
-async function harmOf(plannedRun: PlannedRun, swap: Hold, runner: TestRunner): Promise<string | undefined> {
+async function harmOf(plannedRun: PlannedRun, swap: Hold, runner: TestRunner): Promise<Remark | undefined> {
   const variation = { ...plannedRun.variation, holds: [swap] };
   const { status, failure, holds = [] } = (await runner.run({ ...plannedRun, variation, seeksRaces: false })).run;
   if (failure === null || failure.property === NO_DATA_RACE || holds.length === 0) return undefined;
   if (status === 'inconclusive' || status === 'harness-error') return undefined;
   if (swap.ms > HARMLESS_MS && failure.kind !== 'safety' && failure.kind !== 'crash') return undefined;
-  const pause = `a pause of ${showNumber(swap.ms)} ms before ${swap.at}`;
-  return `with the accesses in the other order (${pause}), ${tokenOf(plannedRun)} fails: ${failure.message}`;
+  return remark({
+    kind: 'harmful-race',
+    ms: swap.ms,
+    at: swap.at,
+    token: tokenOf(plannedRun),
+    failure: failure.message,
+  });
 }
 
-function telling(result: FinishedRun, cause: string, harm: string): FinishedRun {
-  const told = (each: RunFailure) => (each.race?.cause === cause ? withRemark(each, { text: harm }) : each);
+function telling(result: FinishedRun, cause: string, harm: Remark): FinishedRun {
+  const told = (each: RunFailure) => (each.race?.cause === cause ? withRemark(each, harm) : each);
   return { ...result, run: mapFailures(result.run, told) };
 }

@@ -132,7 +132,7 @@ function listen({ world, system }: Stage, told: Evidence[]): void {
       const next = evidence(
         'before',
         { event: world.event, node },
-        `${call} → ${resultWords(method, JSON.parse(value))}`,
+        { kind: 'gets-result', call, result: resultWords(method, JSON.parse(value)) },
       );
       if (told.at(-1)?.text === next.text) told.pop();
       told.push(next);

@@ -1,4 +1,5 @@
 import type { HintLevel } from '../../failures/explain/hint-for.ts';
+import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import { worded } from '../../testkit/lab-test/worded.ts';
 import type { RunResult } from '../../verdict/run-result.ts';
 import type { UnitRun } from '../record/journal-record.ts';
@@ -29,8 +30,13 @@ export interface UnitResult {
 /** A run without what depends on the machine, and what no report shows. */
 export function asResult({ key }: Unit, { durationMs, courseRun: _, ...run }: RunResult): UnitResult {
   const { failure, findings } = run;
-  const told = { failure: failure && worded(failure), ...(findings && { findings: findings.map(worded) }) };
+  const told = { failure: failure && stored(failure), ...(findings && { findings: findings.map(stored) }) };
   return { key, run: { ...run, ...told, faults: [], losses: [], nodes: [] }, durationMs: Math.round(durationMs) };
+}
+
+/** A run folder keeps the words of a failure, and not the values behind them. */
+function stored<Failure extends RunFailure>(failure: Failure): Failure {
+  return { ...worded(failure), evidence: failure.evidence.map(({ action: _, ...step }) => step) };
 }
 
 export type OnResult = (result: UnitResult) => Promise<void>;

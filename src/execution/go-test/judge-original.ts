@@ -13,8 +13,9 @@ import { endedBy } from '../../testkit/lab-test/observations/endings.ts';
 import { isSubtest } from '../../testkit/lab-test/original.ts';
 import { ourPanic } from '../../testkit/lab-test/our-panic.ts';
 import { blamedFirst, raceAdvice } from '../../testkit/lab-test/race-advice.ts';
+import { remark } from '../../testkit/lab-test/remarks.ts';
 import { PANIC_TITLE, type RunFailure, type RunStatus } from '../../testkit/lab-test/test-run.ts';
-import { describeWaiting, waitingGoroutines } from '../../testkit/lab-test/waiting-goroutines.ts';
+import { waitingGoroutines } from '../../testkit/lab-test/waiting-goroutines.ts';
 import { isSubmissionError } from '../../verdict/build-errors.ts';
 import { IDLE_MACHINE } from '../../verdict/plain-runs.ts';
 import { ruled } from '../../verdict/ruling.ts';
@@ -134,9 +135,7 @@ function testEnding(
     const message = end === 'asleep' ? 'all goroutines are asleep' : late;
     const own = waitingGoroutines(goroutines, isStudents);
     const stack = framesOf(waiting.join('\n'));
-    const remarks = own
-      .slice(0, STACKS_MAX)
-      .map((each) => ({ text: describeWaiting(each), stack: each.stack, isWait: true as const }));
+    const remarks = own.slice(0, STACKS_MAX).map((each) => remark({ kind: 'waiting-goroutines', goroutines: each }));
     return {
       status: 'timeout',
       kind: 'liveness',
@@ -244,10 +243,10 @@ function unlessStarved(end: BinaryEnd, ending: Ending): Ending {
 function withRace({ races }: BinaryEnd, ending: Ending): Ending {
   const race = races[0]?.race;
   if (race === undefined || race === BLIND) return ending;
-  const { message, actual, stack = '' } = describeRace(race);
+  const { message, actual = '', stack = '' } = describeRace(race);
   return {
     ...ending,
-    remarks: [...(ending.remarks ?? []), { text: `the code also has ${message}: ${actual}`, stack }],
+    remarks: [...(ending.remarks ?? []), remark({ kind: 'also-race', race: message, accesses: actual, stack })],
   };
 }
 

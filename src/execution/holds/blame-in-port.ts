@@ -1,9 +1,10 @@
 import type { Hold, TakenHold } from '../../harness/nodes/hold.ts';
-import type { Remark } from '../../testkit/lab-test/failure.ts';
+import type { Remark } from '../../testkit/lab-test/remarks.ts';
+import { remark } from '../../testkit/lab-test/remarks.ts';
 import type { TestRun } from '../../testkit/lab-test/test-run.ts';
 import type { RunResult } from '../../verdict/run-result.ts';
 import { blameHold, type Replays } from './blame-hold.ts';
-import { describeBlame, describePauses } from './describe-blame.ts';
+import { describeBlame } from './describe-blame.ts';
 
 /** The work of all replays for one failure (`work.ts`). They take a few seconds. */
 const WORK_MAX = 80_000;
@@ -30,8 +31,9 @@ export async function blameInPort(
   if (blame !== undefined && blame.kind !== 'unknown')
     return { ...(blame.pause && { holds: [blame.inRun] }), remark: describeBlame(blame, nodes) };
   const lastAtSites = [...new Map(holds.map((taken) => [taken.hold.at, taken])).values()];
-  if (lastAtSites.length <= NAMED_MAX) return { holds: lastAtSites, remark: describePauses(lastAtSites, nodes) };
-  return { remark: { text: `labs paused goroutines ${holds.length} times; labs shrink finds the pauses that matter` } };
+  if (lastAtSites.length <= NAMED_MAX)
+    return { holds: lastAtSites, remark: remark({ kind: 'few-pauses', pauses: lastAtSites, nodes }) };
+  return { remark: remark({ kind: 'many-pauses', count: holds.length }) };
 }
 
 function replaysOf(taken: readonly TakenHold[], replay: PortReplay): Replays<TakenHold> {

@@ -1,5 +1,5 @@
 import { placesIn, type SourcePlace } from '../../submission/stack-map.ts';
-import type { Remark } from '../../testkit/lab-test/failure.ts';
+import type { Remark } from '../../testkit/lab-test/remarks.ts';
 import type { QuotedLine, RootCause } from '../../testkit/lab-test/root-cause.ts';
 
 /** What a goroutine has checked is above its pause, and what it then does is below. */

@@ -1,5 +1,6 @@
 import { remembered } from '../../base/remembered.ts';
 import { isSearch, partOf } from '../../testkit/lab-test/lab-test.ts';
+import { remark } from '../../testkit/lab-test/remarks.ts';
 import type { Finding } from '../../testkit/lab-test/test-run.ts';
 import { withRemark } from '../../testkit/lab-test/worded.ts';
 import { type FinishedRun, isFailure, type RunResult } from '../../verdict/run-result.ts';
@@ -25,17 +26,16 @@ export function withFinds(results: readonly FinishedRun[]): FinishedRun[] {
 /** Adds to each note about a broken rule how hard these runs have tried to turn it into harm. */
 export function withEffort<Result extends { run: RunResult }>(results: readonly Result[]): Result[] {
   const harmless = results.flatMap(({ run }) => (run.failure === null && run.rules?.broken) || []);
-  const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`;
   return results.map((result) => {
     const { findings, rules } = result.run;
     if (findings === undefined || rules?.broken === undefined) return result;
     const alike = harmless.filter(({ rule }) => rule === rules.broken?.rule);
     const attempts = alike.reduce((sum, each) => sum + each.attempts, 0);
     if (attempts === 0) return result;
-    const text = `labs aimed ${counted(attempts, 'schedule')} of faults at this mistake, in ${counted(alike.length, 'run')}, without harm`;
+    const effort = remark({ kind: 'harmless-attempts', schedules: attempts, runs: alike.length });
     // The search may have aimed at another suspicion, which is too doubtful to be shown.
     const key = `suspicion ${rules.broken.rule}`;
-    const told = (finding: Finding) => (finding.key === key ? withRemark(finding, { text }) : finding);
+    const told = (finding: Finding) => (finding.key === key ? withRemark(finding, effort) : finding);
     return { ...result, run: { ...result.run, findings: findings.map(told) } };
   });
 }

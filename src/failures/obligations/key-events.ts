@@ -1,7 +1,8 @@
 import { basename } from 'node:path';
 import { promptReplication } from '../../contract/replicated.ts';
-import { describeHold } from '../../execution/holds/describe-blame.ts';
 import { placesIn } from '../../submission/stack-map.ts';
+import { type Action, recorded } from '../../testkit/lab-test/actions/action.ts';
+import { describeHold } from '../../testkit/lab-test/describe-hold.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import { hasOwnPlace } from '../../testkit/lab-test/test-run.ts';
 import { hasVariables } from '../record/completeness.ts';
@@ -21,6 +22,7 @@ import {
   type KeyEvent,
   mistake,
   namedIn,
+  seen,
   stepsOf,
   type ToldFailure,
 } from './obligation.ts';
@@ -55,8 +57,10 @@ export function proofOf(facts: Facts, trail: Trail | undefined): Diagnosed {
     // A killed server has no steps.
     if (run.step(event)?.node !== hold.node) continue;
     const known = keyEvents.get(event);
-    const text = `${known === undefined ? run.name(hold.node) : `${known.text}, and`} ${describeHold(taken)}`;
-    keyEvents.set(event, { event, node: hold.node, role: 'before', certainty: 'seen', ...known, text });
+    const pause = recorded(describeHold(taken));
+    const action: Action = known?.action ? { kind: 'and', action: known.action, next: pause } : pause;
+    const own = seen(run, event, action);
+    keyEvents.set(event, { ...own, ...known, action, text: own.text });
   }
   return { ...proof, keyEvents: inOrder([...keyEvents.values()]) };
 }
@@ -81,7 +85,7 @@ function whileStuck(run: RecordedRun, { stuck, stack = '' }: ToldFailure): Diagn
   );
   const { step } = holderOf(trace, stuck.node, locks) ?? {};
   if (step === undefined) return undefined;
-  const what = `${describeStep(run, step).text}, and gets stuck: ${stuck.how}`;
+  const what: Action = { kind: 'until-stuck', action: recorded(describeStep(run, step).text), how: stuck.how };
   return { keyEvents: [{ ...mistake(run, step.event, what), isBlocked: true }] };
 }
 
@@ -187,7 +191,7 @@ function lastStep(run: RecordedRun, { event, thrown }: ToldFailure, trail: Trail
   const touches = trail === undefined ? [] : touchesOf(trail, []).sort((a, b) => b.event - a.event);
   // A timer that runs out afterwards says less than the end of a task.
   const touch = touches.find(({ event, text }) => text !== undefined || run.step(event)?.told !== 'timer');
-  if (touch?.text !== undefined) return [consequence(run, touch.event, touch.text)];
+  if (touch?.text !== undefined) return [consequence(run, touch.event, recorded(touch.text))];
   const steps = run.record.steps.slice(0, run.positionAt(event) + 1);
   const last = run.step(touch?.event) ?? steps.findLast((step) => !describeStep(run, step).isRoutine) ?? steps.at(-1);
   return last === undefined ? [] : [keyEvent(run, last.event, 'consequence')];
@@ -195,8 +199,7 @@ function lastStep(run: RecordedRun, { event, thrown }: ToldFailure, trail: Trail
 
 function keyEvent(run: RecordedRun, event: number, role: KeyEvent['role']): KeyEvent {
   const step = run.step(event)!;
-  const text = `${run.name(step.node)} ${describeStep(run, step).text}`;
-  return { event, node: step.node, role, text, certainty: 'seen' };
+  return { ...seen(run, event, recorded(describeStep(run, step).text)), role };
 }
 
 /**

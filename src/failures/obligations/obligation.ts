@@ -1,5 +1,6 @@
 import { known } from '../../base/assert.ts';
 import { groupBy } from '../../base/group-by.ts';
+import { type Action, describeAction } from '../../testkit/lab-test/actions/action.ts';
 import type { Certainty } from '../../testkit/lab-test/certainty.ts';
 import type { Evidence } from '../../testkit/lab-test/failure.ts';
 import { oncePerRun, type RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
@@ -74,10 +75,10 @@ export function firstBroken<Known extends Facts>(proof: Proof<Known>, facts: Kno
   });
 }
 
-/** @param what a clause without its subject, which is the node of the event. */
-export function mistake(run: RecordedRun, event: number, what: string, rule?: RuleName): KeyEvent {
+/** A step that is wrong. Only some rules can be proved broken by a single step. */
+export function mistake(run: RecordedRun, event: number, action: Action, rule?: RuleName): KeyEvent {
   const certainty = PROVABLE.includes(rule) ? 'proved' : 'guess';
-  return { ...seen(run, event, what), role: 'mistake', certainty, ...(rule && { rule }) };
+  return { ...seen(run, event, action), role: 'mistake', certainty, ...(rule && { rule }) };
 }
 
 /** The steps that a checker has named. */
@@ -86,18 +87,25 @@ export function namedIn({ evidence }: Pick<ToldFailure, 'evidence'>): KeyEvent[]
 }
 
 /** A step that was right, and that the mistake contradicts. */
-export function seen(run: RecordedRun, event: number, what: string): KeyEvent {
+export function seen(run: RecordedRun, event: number, action: Action): KeyEvent {
   const { node } = known(run.record.steps[run.positionAt(event)], `step of event ${event}`);
-  return { event, node, role: 'before', certainty: 'seen', text: `${run.name(node)} ${what}` };
+  return {
+    event,
+    node,
+    role: 'before',
+    certainty: 'seen',
+    action,
+    text: `${run.name(node)} ${describeAction(action)}`,
+  };
 }
 
 /** A step that follows from an earlier mistake. */
-export function consequence(run: RecordedRun, event: number, what: string): KeyEvent {
-  return asConsequence(seen(run, event, what));
+export function consequence(run: RecordedRun, event: number, action: Action): KeyEvent {
+  return asConsequence(seen(run, event, action));
 }
 
-export function asConsequence({ event, node, text }: KeyEvent): KeyEvent {
-  return { event, node, text, role: 'consequence', certainty: 'seen' };
+export function asConsequence({ event, node, action, text }: KeyEvent): KeyEvent {
+  return { event, node, ...(action && { action }), text, role: 'consequence', certainty: 'seen' };
 }
 
 /** A step that looks wrong, although the run does not prove that the failure comes from it. */
@@ -110,8 +118,8 @@ export function asMistake(keyEvent: KeyEvent): KeyEvent {
 }
 
 /** A step in which something wrong was made, although the run does not prove the step wrong. */
-export function cause(run: RecordedRun, event: number, what: string, focus: Focus = {}): KeyEvent {
-  return { ...asCause(seen(run, event, what)), ...focus };
+export function cause(run: RecordedRun, event: number, action: Action, focus: Focus = {}): KeyEvent {
+  return { ...asCause(seen(run, event, action)), ...focus };
 }
 
 /** The first answer that one of the items gives. */

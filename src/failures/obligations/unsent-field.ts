@@ -1,3 +1,4 @@
+import type { Action } from '../../testkit/lab-test/actions/action.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import { nameOf } from '../record/describe-step.ts';
 import { SlicedRun } from '../slice/sliced-run.ts';
@@ -25,8 +26,12 @@ export function useOfUnsent(run: RecordedRun, { unsentField }: ToldFailure): Key
     // If the sender has never set the field, the receiver reads a value of its own.
     const sent = run.step(run.causeOf(step));
     if (setters.length > 0 && !setters.some((stmt) => sent && trace.lastRun(endOf(sent), stmt))) return undefined;
-    const gets = `gets ${step.told === 'rpc' ? '' : 'the reply to '}${nameOf(message)}`;
-    const what = `${gets}, and reads the unexported field ${unsentField}, which RPCs do not send`;
+    const what: Action = {
+      kind: 'reads-unsent-field',
+      rpc: nameOf(message),
+      isReply: step.told !== 'rpc',
+      field: unsentField,
+    };
     return { ...mistake(run, step.event, what, 'export-fields'), site: code.siteOf(use.statement) };
   });
 }

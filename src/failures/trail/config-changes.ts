@@ -1,3 +1,4 @@
+import type { Action } from '../../testkit/lab-test/actions/action.ts';
 import { readJson } from '../../testkit/lab-test/observed-run/read-json.ts';
 import type { Json } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import { cause, firstOf, type KeyEvent } from '../obligations/obligation.ts';
@@ -37,12 +38,15 @@ function publishedEarly({ run, marks: [, mark] }: Trail, stored: readonly Reques
       const part = ['Freeze', 'Install'].find((each) => tries(each).every(({ err }) => err !== 'OK'));
       if (part === undefined) return undefined;
       const group = part === 'Freeze' ? before[shard] : owner;
-      const what = `stores configuration ${num}, although group ${group} has not confirmed the ${part}Shard of shard ${shard}`;
+      const what: Action = { kind: 'publishes-early', num, group: String(group), part, shard };
       const stores: KeyEvent = { ...cause(run, put.sent, what), effect: 'put', isUnchecked: true };
       const last = tries(part).findLast(({ from }) => from === put.from);
       const learned = last?.returned ?? last?.failed;
       if (last === undefined || learned === undefined) return [stores];
-      return [{ ...cause(run, learned, `gives up ${showRequest(run, last)}, and goes on`), isUnchecked: true }, stores];
+      return [
+        { ...cause(run, learned, { kind: 'gives-up-request', request: showRequest(run, last) }), isUnchecked: true },
+        stores,
+      ];
     });
   });
 }
@@ -55,6 +59,6 @@ function movedUnplanned({ run }: Trail, stored: readonly Request[], moves: reado
     ({ event, groups }) => move && event >= move.sent && groups.flat().includes(move.from),
   );
   if (move === undefined || !isLost) return undefined;
-  const what = `sends ${showRequest(run, move)}, although configuration ${move.num} is stored nowhere`;
+  const what: Action = { kind: 'moves-unplanned', request: showRequest(run, move), num: move.num };
   return [{ ...cause(run, move.sent, what), isUnchecked: true }];
 }

@@ -1,4 +1,3 @@
-import { showNumber } from '../../base/show-number.ts';
 import { cause, type KeyEvent, msBetween, stepsOf } from '../obligations/obligation.ts';
 import { raftVariables } from '../obligations/raft/raft-variables.ts';
 import { changeOf } from '../obligations/raft/suspicions.ts';
@@ -20,16 +19,16 @@ export function longestPause({ run, requests }: Trail): KeyEvent[] {
   const applied = stepsOf(run, to, arrived, replied).findLast(({ applies }) => applies !== undefined)?.event ?? replied;
   const accepted = Math.min(applied, append?.returned ?? applied);
   const pauses = [
-    { from: before.returned, until: sent, what: 'sends its next request to the leader', after: 'its last reply' },
-    { from: arrived, until: append?.sent ?? arrived, what: 'sends the entry', after: 'the request' },
-    { from: accepted, until: applied, what: 'applies the entry', after: 'a follower’s acknowledgment' },
-    { from: applied, until: replied, what: 'replies', after: 'it has applied the entry' },
+    { from: before.returned, until: sent, stage: 'request' as const },
+    { from: arrived, until: append?.sent ?? arrived, stage: 'send' as const },
+    { from: accepted, until: applied, stage: 'apply' as const },
+    { from: applied, until: replied, stage: 'reply' as const },
   ].map((pause) => ({ ...pause, ms: msBetween(run, pause.from, pause.until) }));
-  const { from, until, what, after, ms } = pauses.sort((a, b) => b.ms - a.ms)[0]!;
+  const { from, until, stage, ms } = pauses.sort((a, b) => b.ms - a.ms)[0]!;
   const late: KeyEvent = {
-    ...cause(run, until, `${what} only ${showNumber(ms, 0)} ms after ${after}`),
+    ...cause(run, until, { kind: 'acts-late', stage, ms }),
     effect: 'sleep',
   };
   const site = changeOf(run, arrived, raftVariables(run).log)?.[2] ?? -1;
-  return from === arrived && site >= 0 ? [cause(run, from, 'appends the request to its log', { site }), late] : [late];
+  return from === arrived && site >= 0 ? [cause(run, from, { kind: 'appends-request' }, { site }), late] : [late];
 }

@@ -1,4 +1,5 @@
 import { showNumber } from '../../base/show-number.ts';
+import { type Action, describeAction } from '../../testkit/lab-test/actions/action.ts';
 import type { Evidence } from '../../testkit/lab-test/failure.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedMessage, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
@@ -122,18 +123,24 @@ function serverCallWait(
   const { node, event } = step;
   const list = run.value(args);
   const call = showCall(run.method(method), Array.isArray(list) ? list.slice(0, 1) : list);
-  const text = `never returns from ${call}`;
   const criteria: Criterion[] = [{ event, isBlocked: true }];
   if (method !== 'submit') {
-    return { node, text, criteria, mistake: { event, ...(method === 'snapshot' && { rule: 'unlock-to-apply' }) } };
+    const action: Action = { kind: 'never-returns', call };
+    return {
+      node,
+      text: describeAction(action),
+      criteria,
+      mistake: { event, action, ...(method === 'snapshot' && { rule: 'unlock-to-apply' }) },
+    };
   }
   const isOverdue = (deposalAfter(run, step) ?? Number.POSITIVE_INFINITY) <= eventBeforeEnd(run, DEPOSED_MS);
   if (!isOverdue) return { node, text: `has been in ${call} since ${timeOf(run, event)}`, criteria };
+  const action: Action = { kind: 'never-returns', call, deposal: describeDeposal(run, step) };
   return {
     node,
-    text: text + describeDeposal(run, step),
+    text: describeAction(action),
     criteria,
-    mistake: { event, rule: 'stop-waiting', isOmission: true, isBlocked: true },
+    mistake: { event, action, rule: 'stop-waiting', isOmission: true, isBlocked: true },
   };
 }
 

@@ -1,23 +1,15 @@
 import { showNumber, showTimes } from '../../base/show-number.ts';
 import { MARK } from '../../harness/nodes/variables/line-log.ts';
 import { UNREAD } from '../../harness/nodes/variables/value.ts';
+import { type Action, describeAction } from '../../testkit/lab-test/actions/action.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { nameOf } from '../record/describe-step.ts';
 import { candidaciesIn, type RaftCall, raftCalls, understands } from '../record/raft-calls.ts';
 import { SlicedRun } from '../slice/sliced-run.ts';
 import { describeSeries, lastEnded, reactionTo, receiverOf, seriesOf } from './exchange.ts';
-import {
-  eventBeforeEnd,
-  type Group,
-  liveGroups,
-  msAt,
-  notSending,
-  PATIENCE_MS,
-  TIMEOUT_MS_MAX,
-  timeOf,
-  type Wait,
-} from './wait.ts';
+import { type Group, liveGroups, notSending, TIMEOUT_MS_MAX } from './live-groups.ts';
+import { eventBeforeEnd, msAt, PATIENCE_MS, timeOf, type Wait } from './wait.ts';
 
 const WINNING = { effect: 'role', field: 'isLeader', isUnchecked: true } as const;
 /** Heartbeats come more often than this. */
@@ -55,14 +47,14 @@ function wonInVain({ run, servers }: Group, elections: readonly (readonly RaftCa
       : [];
   });
   const last = won.at(-1);
-  return (
-    last && {
-      node: last.from,
-      text: `has ${last.count} of ${servers.length} votes in term ${last.term}, but does not report that it is leader`,
-      criteria: [{ event: last.event, ...WINNING }],
-      mistake: won.length < TIMES_MIN ? undefined : { event: last.event, rule: 'count-voters', ...WINNING },
-    }
-  );
+  if (last === undefined) return undefined;
+  const action: Action = { kind: 'does-not-lead', votes: last.count, size: servers.length, term: last.term };
+  return {
+    node: last.from,
+    text: describeAction(action),
+    criteria: [{ event: last.event, ...WINNING }],
+    mistake: won.length < TIMES_MIN ? undefined : { event: last.event, action, rule: 'count-voters', ...WINNING },
+  };
 }
 
 /** A server whose election timeout does not elapse. It may not reset its timer for RPCs that it rejects. */
@@ -82,23 +74,32 @@ function startsNoElection({ run, calls, since }: Group, node: number): Wait {
   const resets = (event: number) =>
     (run.record.code === undefined || hasSignOfReset(run, event)) && (led === undefined || usesClock(run, event));
   if (isOverdue && first?.replied !== undefined && heard.length >= TIMES_MIN && resets(first.replied)) {
-    const denied =
-      first.kind === 'vote' ? `denies ${run.name(first.from)} its vote` : `rejects ${first.name} from a stale leader`;
-    const text = `${denied}, and never starts an election while such RPCs keep arriving`;
-    return { node, text, criteria, mistake: { event: first.replied, rule: 'reset-timer', effect: 'clock' } };
+    const action: Action = {
+      kind: 'waits-while-rejecting',
+      isVote: first.kind === 'vote',
+      from: run.name(first.from),
+      rpc: first.name,
+    };
+    return {
+      node,
+      text: describeAction(action),
+      criteria,
+      mistake: { event: first.replied, action, rule: 'reset-timer', effect: 'clock' },
+    };
   }
   const isMute = run.record.messages.every(({ from }) => from !== node);
-  const after = led?.role && heard.length > 0 ? `it was the leader of term ${led.role.term}` : timeOf(run, quiet);
+  const ledIn = heard.length > 0 ? led?.role?.term : undefined;
   // The text may be shown at the time of the server's last step.
   const hasRunLater = last !== undefined && last.atMs > msAt(run, lastBoot);
-  const silence = hasRunLater ? 'never sends an RPC' : 'starts and never sends an RPC';
-  const text = isMute ? silence : `starts no election after ${after}`;
+  const action: Action = isMute
+    ? { kind: 'never-sends', isAtStart: !hasRunLater }
+    : { kind: 'starts-no-election', sinceMs: msAt(run, quiet), ledIn };
   const isAlone = isOverdue && last !== undefined && calls.every(({ sent }) => sent <= overdue);
   return {
     node,
-    text,
+    text: describeAction(action),
     criteria,
-    mistake: isAlone ? { event: last.event, rule: 'start-election', isOmission: true } : undefined,
+    mistake: isAlone ? { event: last.event, action, rule: 'start-election', isOmission: true } : undefined,
   };
 }
 
@@ -160,12 +161,13 @@ function interruption({ run, present, calls, since }: Group): Wait[] {
     .filter(({ to, arrived = event }) => to === node && arrived < event)
     .sort((a, b) => (a.arrived ?? 0) - (b.arrived ?? 0))
     .at(-1);
+  const deposing: Action = { kind: 'deposes-leader', afterMs: atMs - msAt(run, heard?.arrived ?? since) };
   const candidate: Wait = {
     node,
-    text: `starts an election ${showNumber(atMs - msAt(run, heard?.arrived ?? since))} ms after the last RPC from its leader`,
+    text: describeAction(deposing),
     criteria: heard?.arrived === undefined ? [] : [{ event: heard.arrived, effect: 'clock', isUnchecked: true }],
     sends: call && unended(call),
-    mistake: heard && { event, rule: 'keep-leader', effect: 'send' },
+    mistake: heard && { event, action: deposing, rule: 'keep-leader', effect: 'send' },
   };
   const last = before.at(-1);
   const silenceMs = atMs - msAt(run, last?.sent ?? since);
@@ -176,18 +178,22 @@ function interruption({ run, present, calls, since }: Group): Wait[] {
     return neglect.length > 0 ? [...neglect, { ...candidate, sends: undefined, mistake: undefined }] : [candidate];
   }
   const awaited = before.findLast((each) => isAwaited(each, event));
-  const reason = awaited && `, while it waits for ${run.name(awaited.to)} to reply to ${nameOf(awaited)}`;
+  const action: Action = {
+    kind: 'leads-silently',
+    ms: silenceMs,
+    awaited: awaited && { from: run.name(awaited.to), rpc: nameOf(awaited) },
+  };
   // A clock that runs slow makes every leader silent.
   const isOnTime = !run.record.faults.some(({ kind }) => kind === 'clock' || kind === 'pause');
   // A leader's last step is the one that should have set the timer for its next heartbeat.
   const lastStep = Math.max(last.sent, run.changesOf(leader).findLast(({ at }) => at < event)?.at ?? 0);
   const found: Wait['mistake'] =
     awaited === undefined
-      ? { event: lastStep, rule: 'send-heartbeats', isOmission: true }
-      : { event: awaited.sent, rule: 'call-in-parallel', effect: 'send' };
+      ? { event: lastStep, action, rule: 'send-heartbeats', isOmission: true }
+      : { event: awaited.sent, action, rule: 'call-in-parallel', effect: 'send' };
   const silent: Wait = {
     node: leader,
-    text: `sends nothing for ${(silenceMs / 1000).toFixed(1)} s as leader${reason ?? ''}`,
+    text: describeAction(action),
     criteria: [notSending(run, { node: leader, since: last.sent, until: event }, 'append')],
     sends: awaited && unended(awaited),
     mistake: isOnTime ? found : undefined,

@@ -15,17 +15,9 @@ import {
   serverWaits,
 } from './call-waits.ts';
 import { needlessElections } from './election-waits.ts';
+import { type Group, liveGroups, reachedAt } from './live-groups.ts';
 import { raftWaits } from './raft-waits.ts';
-import {
-  eventBeforeEnd,
-  type Group,
-  lastEventOf,
-  lastFault,
-  liveGroups,
-  PATIENCE_MS,
-  reachedAt,
-  type Wait,
-} from './wait.ts';
+import { eventBeforeEnd, lastEventOf, lastFault, PATIENCE_MS, type Wait } from './wait.ts';
 
 const WAITS_MAX = 3;
 const GROUPS_MAX = 3;

@@ -6,18 +6,8 @@ import { entriesField, understands } from '../record/raft-calls.ts';
 import type { Criterion } from '../slice/focus.ts';
 import { electionWaits } from './election-waits.ts';
 import { describeSeries, lastEnded, reactionTo, receiverOf, seriesOf, showRequest } from './exchange.ts';
-import {
-  eventBeforeEnd,
-  type Group,
-  lastEventOf,
-  liveGroups,
-  notSending,
-  PATIENCE_MS,
-  reachedAt,
-  TIMEOUT_MS_MAX,
-  timeOf,
-  type Wait,
-} from './wait.ts';
+import { type Group, liveGroups, notSending, reachedAt, TIMEOUT_MS_MAX } from './live-groups.ts';
+import { eventBeforeEnd, lastEventOf, PATIENCE_MS, timeOf, type Wait } from './wait.ts';
 
 const END = Number.POSITIVE_INFINITY;
 

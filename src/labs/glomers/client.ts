@@ -1,5 +1,6 @@
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
+import type { Action } from '../../testkit/lab-test/actions/action.ts';
 import { type Evidence, evidence, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import type { ReplyFlaw } from '../../testkit/lab-test/observations/glomers.ts';
 import { formatBody, formatValue, typeOf } from '../../testkit/lab-test/observations/maelstrom-words.ts';
@@ -54,13 +55,15 @@ export function succeeded(history: readonly Exchange[], type: string): Exchange[
   return history.filter(({ request, status }) => request.type === type && status === 'ok');
 }
 
-/** The step in which a node answered a request, or else took it. @param what a clause in place of the usual one. */
-export function shown(role: Evidence['role'], exchange: Exchange, what?: string): Evidence {
+/** The step in which a node answered a request, or else took it. @param action in place of the usual one. */
+export function shown(role: Evidence['role'], exchange: Exchange, action?: Action): Evidence {
   const { node, client, request, reply, takenIn, repliedIn } = exchange;
-  const asked = `${formatBody(request)} of ${client}`;
-  const usual =
-    repliedIn === undefined ? `receives ${asked}, and does not reply` : `answers ${asked} with ${formatBody(reply)}`;
-  return evidence(role, { node, event: repliedIn ?? takenIn }, what ?? usual);
+  const asked = { request: formatBody(request), client };
+  const usual: Action =
+    repliedIn === undefined
+      ? { kind: 'ignores-message', ...asked }
+      : { kind: 'answers-message', ...asked, reply: formatBody(reply) };
+  return evidence(role, { node, event: repliedIn ?? takenIn }, action ?? usual);
 }
 
 /** Requests that contradict each other, of which the last one is the surprise. */

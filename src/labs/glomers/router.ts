@@ -174,7 +174,7 @@ export class Router {
       other: dest,
       count,
       last: formatBody(body),
-      evidence: [evidence('mistake', { event, node: rpc.to }, `answers ${typeOf(body)} with ${typeOf(body)}`)],
+      evidence: [evidence('mistake', { event, node: rpc.to }, { kind: 'echoes-type', type: typeOf(body) })],
     });
   }
 
@@ -219,7 +219,9 @@ export class Router {
       node: node.spec.name,
       event,
       ...flaw,
-      evidence: [evidence('mistake', { event, node }, `writes ${wordsOfFlaw(flaw).message}`)],
+      evidence: [
+        evidence('mistake', { event, node }, { kind: 'writes-invalid-output', flaw: wordsOfFlaw(flaw).message }),
+      ],
     });
   }
 }

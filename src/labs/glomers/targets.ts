@@ -1,4 +1,3 @@
-import { showNumber } from '../../base/show-number.ts';
 import { type Evidence, evidence, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import type { Figures } from '../../testkit/lab-test/observations/maelstrom-words.ts';
 import type { Cost } from '../../testkit/lab-test/observations/spreading.ts';
@@ -60,6 +59,6 @@ export function expectNoFlood({ world, router, settings, operations }: Scene, ta
     isCostly: true,
     gaveUpMs: world.nowMs,
     evidence:
-      last === undefined ? [] : [evidence('consequence', last, `sends one of ${showNumber(serverMessages)} messages`)],
+      last === undefined ? [] : [evidence('consequence', last, { kind: 'sends-one-of-many', count: serverMessages })],
   });
 }

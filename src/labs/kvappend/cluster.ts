@@ -10,6 +10,7 @@ import { evidence, Inconclusive, PropertyViolated } from '../../testkit/lab-test
 import { anomalyIn, showEnd, showOperation } from '../../testkit/lab-test/observations/anomalies.ts';
 import { namedCall } from '../../testkit/lab-test/observations/calls.ts';
 import { cut } from '../../testkit/lab-test/observations/queries.ts';
+import { remark } from '../../testkit/lab-test/remarks.ts';
 import { oneAtATime } from './contract.ts';
 
 /** A submission's clerk. Its results go into the history, which judges them. */
@@ -108,9 +109,14 @@ function expectAppendsLinearizable(operations: readonly KvOperation[]): void {
       anomaly,
       proved?.read.input.op,
     ),
-    remarks: [{ text: `the first impossible result is that of ${showOperation(wrong)}`, isSummary: true }],
+    remarks: [remark({ kind: 'first-impossible', operation: showOperation(wrong) })],
     evidence: [
-      evidence('mistake', answer ?? returned, `answers the ${op} of ${wrong.clientId} with ${showEnd(output)}`),
+      evidence('mistake', answer ?? returned, {
+        kind: 'answers-with-value',
+        op,
+        client: String(wrong.clientId),
+        value: showEnd(output),
+      }),
     ],
   });
 }

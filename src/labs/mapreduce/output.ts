@@ -5,7 +5,7 @@ import type { Observer } from '../../harness/observer.ts';
 import { parseFileOperation, type SharedFolder } from '../../harness/storage/file-operation.ts';
 import type { World } from '../../harness/world.ts';
 import { evidence, PropertyViolated } from '../../testkit/lab-test/failure.ts';
-import { type FileChange, showChange } from '../../testkit/lab-test/observations/job-output.ts';
+import type { FileChange } from '../../testkit/lab-test/observations/job-output.ts';
 import type { Difference, Moment } from '../../testkit/lab-test/observations/job-state.ts';
 import { isOutputName, keyOf, outputsAmong, sortedLinesOf } from '../../testkit/lab-test/observations/output-files.ts';
 import { cut } from '../../testkit/lab-test/observations/queries.ts';
@@ -132,8 +132,8 @@ export function watchPublished(world: World, files: SharedFolder): Observer {
       change,
       event: world.event,
       evidence: [
-        evidence('before', { node: worker, event }, `published ${name}`),
-        evidence('mistake', { node, event: world.event }, showChange(name, change)),
+        evidence('before', { node: worker, event }, { kind: 'published-file', file: name }),
+        evidence('mistake', { node, event: world.event }, { kind: 'changed-published-file', file: name, change }),
       ],
     });
   }

@@ -107,10 +107,13 @@ export class TaskLog implements Observer {
   lastBegun(kind: TaskKind, name: string): Evidence[] {
     const last = this.callsOf(kind, name).at(-1);
     if (last === undefined) return [];
-    const end = { running: 'and does not finish', lost: 'and stops before finishing', finished: 'and finishes it' }[
-      last.state
+    return [
+      evidence(
+        'before',
+        { node: last.worker, event: last.event },
+        { kind: 'begins-last-attempt', task: kind, name, state: last.state },
+      ),
     ];
-    return [evidence('before', { node: last.worker, event: last.event }, `begins the ${kind} of '${name}', ${end}`)];
   }
 
   /** Resolves when the condition holds: a call begins or ends, or a worker ends. */
@@ -200,7 +203,7 @@ export class TaskLog implements Observer {
       event: this.#world.event,
       evidence: [
         ...this.lastBegun('map', known(this.unmapped[0], 'file that is not mapped')),
-        evidence('consequence', { node: worker, event: this.#world.event }, `begins to reduce '${key}'`),
+        evidence('consequence', { node: worker, event: this.#world.event }, { kind: 'begins-to-reduce', key }),
       ],
     });
   }
@@ -210,15 +213,18 @@ export class TaskLog implements Observer {
       (call) => !this.#mayBeAbandoned(call) && !this.excused.has(call.worker),
     );
     if (first === undefined || this.excused.has(worker)) return;
-    const what = `${kind} of '${name}'`;
     throw new PropertyViolated(runOnce, {
       kind: 'task-repeated',
       first: seenTask(first),
       node: worker.spec.name,
       moment: { event: this.#world.event, atMs: this.#world.nowMs },
       evidence: [
-        evidence('before', { node: first.worker, event: first.event }, `begins the ${what}`),
-        evidence('consequence', { node: worker, event: this.#world.event }, `begins the ${what} again`),
+        evidence('before', { node: first.worker, event: first.event }, { kind: 'begins-task', task: kind, name }),
+        evidence(
+          'consequence',
+          { node: worker, event: this.#world.event },
+          { kind: 'begins-task-again', task: kind, name },
+        ),
       ],
     });
   }

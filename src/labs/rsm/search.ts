@@ -124,7 +124,7 @@ export class SubmitLoad implements ReplicatedLoad {
     const [first] = this.#waiting;
     return this.#cluster.fail(submissionsReturn, {
       ...this.#cluster.blocked(PATIENCE_MS),
-      evidence: first ? [evidence('before', first, 'is about to get a request, which has not returned')] : [],
+      evidence: first ? [evidence('before', first, { kind: 'awaits-request' })] : [],
     });
   }
 }

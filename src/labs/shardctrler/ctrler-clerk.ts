@@ -2,6 +2,7 @@ import { administration } from '../../contract/shardctrler.ts';
 import { NodeError, type SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import type { Config } from '../../sdk/shardctrler.ts';
+import type { Action } from '../../testkit/lab-test/actions/action.ts';
 import { type Evidence, evidence, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { namedCall, showReturned } from '../../testkit/lab-test/observations/calls.ts';
 import type { AnswerLog } from '../../testkit/servers/answer-log.ts';
@@ -43,7 +44,7 @@ export class CtrlerClerk {
   /** The answer that this clerk has just had, as evidence that the answer is wrong. */
   wrongAnswer(config: Config): Evidence[] {
     const answer = this.#answers.latestTo(this.node);
-    const what = `answers ${this.node.spec.name} with configuration ${config.num}`;
+    const what: Action = { kind: 'answers-with-config', client: this.node.spec.name, num: config.num };
     return answer === undefined ? [] : [evidence('mistake', answer, what)];
   }
 

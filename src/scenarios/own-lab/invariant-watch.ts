@@ -73,7 +73,7 @@ export class InvariantWatch implements Observer {
     this.#busy.delete(node);
     const shown = { node: node.spec.name, method: 'state', args: '[]', result: state };
     this.#states.set(node, shown);
-    this.#unchecked = evidence('mistake', { node, event: this.#world.event }, 'shows its state');
+    this.#unchecked = evidence('mistake', { node, event: this.#world.event }, { kind: 'shows-state' });
     this.#check();
   }
 

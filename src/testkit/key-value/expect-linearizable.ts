@@ -7,6 +7,7 @@ import type { Rule } from '../../contract/contract.ts';
 import { durableWrites, exactlyOnce, freshReads, linearizability, wholeValues } from '../../contract/services.ts';
 import { Inconclusive, PropertyViolated } from '../lab-test/failure.ts';
 import { type AnomalyName, anomalyIn } from '../lab-test/observations/anomalies.ts';
+import { type NearMiss, remark } from '../lab-test/remarks.ts';
 import type { AppliedLog } from '../servers/applied-log.ts';
 import { kvEvidence } from './kv-evidence.ts';
 import { besideNearestWrite } from './nearest-write.ts';
@@ -56,12 +57,14 @@ export function expectLinearizable(operations: readonly KvOperation[], logs: rea
       operations.filter((operation) => shown.has(operation)),
       anomaly,
     ),
-    remarks: [{ text: nearest ?? verdict.reason, isSummary: true }],
+    remarks: [
+      remark(nearest ? { kind: 'nearest-write', ...nearest } : { kind: 'contradiction', reason: verdict.reason }),
+    ],
     evidence: kvEvidence(culprits, { logs, isTwice: anomaly === 'twice' || anomaly === 'twice-or-late' }),
   });
 }
 
-function besideNearestPut(operations: readonly KvOperation[], get: KvOperation | undefined): string | undefined {
+function besideNearestPut(operations: readonly KvOperation[], get: KvOperation | undefined): NearMiss | undefined {
   const puts = operations.flatMap(({ input }) =>
     input.op === 'put' && input.key === get?.input.key ? input.value : [],
   );

@@ -45,7 +45,7 @@ export function kvEvidence(
 }
 
 function acknowledged({ input }: KvOperation, returned: Sighting): Evidence {
-  return evidence('before', returned, `is told that its ${callOf(input)} is done`);
+  return evidence('before', returned, { kind: 'learns-of-write', call: callOf(input) });
 }
 
 /**
@@ -60,27 +60,32 @@ export function versionedEvidence(culprits: readonly VersionedOperation[], isEit
     if (events === undefined) return [];
     const what = `${versionedKvModel.describeOperation?.(input, output)}`;
     if (!isEither && at === culprits.length - 1) return [answered('mistake', events, what)];
-    return [evidence(isEither ? 'consequence' : 'before', events.returned, `returns from ${what}`)];
+    return [evidence(isEither ? 'consequence' : 'before', events.returned, { kind: 'returns-from', call: what })];
   });
   return steps.sort((a, b) => a.event - b.event);
 }
 
 function answered(role: Evidence['role'], { returned, answer }: OperationEvents, value: string): Evidence {
-  if (answer === undefined) return evidence(role, returned, `returns from ${value}`);
-  const applied = answer.applied === undefined ? '' : `, having applied up to index ${answer.applied}`;
-  return evidence(role, answer, `answers ${returned.node.spec.name}’s ${value}${applied}`);
+  if (answer === undefined) return evidence(role, returned, { kind: 'returns-from', call: value });
+  return evidence(role, answer, {
+    kind: 'answers-call',
+    client: returned.node.spec.name,
+    call: value,
+    applied: answer.applied,
+  });
 }
 
 /** The entries that hold a text, each where it was first applied: a retry is in the log, too, and must change nothing. */
 function copiesOf(text: string, logs: readonly AppliedLog[]): Evidence[] {
   const copies = logs.flatMap((log) => log.entriesWith(JSON.stringify(text)));
-  return copies
-    .slice(0, 2)
-    .map(({ index, ...sighting }, copy) =>
-      copy === 0
-        ? { ...evidence('before', sighting, `applies ${JSON.stringify(text)} at index ${index}`), index }
-        : { ...evidence('mistake', sighting, `receives ${JSON.stringify(text)} again, at index ${index}`), index },
-    );
+  return copies.slice(0, 2).map(({ index, ...sighting }, copy) =>
+    copy === 0
+      ? { ...evidence('before', sighting, { kind: 'applies-command', command: JSON.stringify(text), index }), index }
+      : {
+          ...evidence('mistake', sighting, { kind: 'receives-command-again', command: JSON.stringify(text), index }),
+          index,
+        },
+  );
 }
 
 function callOf(input: KvOperation['input']): string {

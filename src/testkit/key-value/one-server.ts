@@ -68,7 +68,7 @@ function asksServer(world: World, server: SimNode): Observer {
         kind: 'returned-without-rpc',
         node: node.spec.name,
         method,
-        evidence: [evidence('mistake', { node, event: world.event }, `returns from ${method}, and has sent no RPC`)],
+        evidence: [evidence('mistake', { node, event: world.event }, { kind: 'returns-without-rpc', method })],
       });
     },
   };

@@ -1,5 +1,6 @@
 import { promptReplication } from '../../contract/replicated.ts';
 import { LABRPC } from '../../harness/network/profile.ts';
+import { type SeenPace, showPace } from '../lab-test/actions/services.ts';
 import { type Evidence, evidence } from '../lab-test/failure.ts';
 import type { Lag } from '../lab-test/lab-test.ts';
 import type { Cluster } from '../servers/cluster.ts';
@@ -68,7 +69,7 @@ export class Pace {
     this.#operations++;
     if (this.#operations < TYPICAL_OPERATIONS || isPrompt(this.#cluster, this.#operations, this.#startMs))
       this.#evidence = undefined;
-    else this.#evidence ??= lastReturn && [evidence('consequence', lastReturn, `has made ${this.#summary()}`)];
+    else this.#evidence ??= lastReturn && [evidence('consequence', lastReturn, { kind: 'is-slow', ...this.#pace })];
   }
 
   /** Ends the series. @throws PropertyViolated when the operations took too long. */
@@ -80,11 +81,10 @@ export class Pace {
   slowness(): Lag | undefined {
     const hangs = this.#cluster.world.nowMs - this.#lastMs > this.#longestMs;
     if (hangs || this.#evidence === undefined) return undefined;
-    return { text: `the clerk has made only ${this.#summary()}`, evidence: this.#evidence, isSlow: true };
+    return { text: `the clerk has made only ${showPace(this.#pace)}`, evidence: this.#evidence, isSlow: true };
   }
 
-  #summary(): string {
-    const averageMs = (this.#lastMs - this.#startMs) / this.#operations;
-    return `${this.#operations} operations, which took ${averageMs.toFixed(1)} ms each`;
+  get #pace(): SeenPace {
+    return { operations: this.#operations, averageMs: (this.#lastMs - this.#startMs) / this.#operations };
   }
 }

@@ -6,6 +6,7 @@ import type { RacingAccess } from '../../harness/nodes/data-race.ts';
 import type { Hold } from '../../harness/nodes/hold.ts';
 import type { Moment, RaceLog, SeenRace } from '../../harness/race-log.ts';
 import type { Variation } from '../../harness/variation.ts';
+import type { Action } from './actions/action.ts';
 import { type Evidence, evidence, naming } from './failure.ts';
 import { counts } from './finding.ts';
 import { blamedFirst, lineOf, raceAdvice } from './race-advice.ts';
@@ -89,10 +90,15 @@ function raceFinding([key, races]: readonly [string, readonly SeenRace[]]): Find
   const swap = swapOf(race);
   const name = variable || 'the same memory';
   const marks = pair.map((access, index): Evidence => {
-    const text = describeAccess(access, name);
-    const mark = evidence(index === 0 ? 'mistake' : 'before', { event: momentOf(access).event, node }, text);
+    const action: Action = { kind: 'accesses', access: describeAccess(access, name) };
+    const mark = evidence(index === 0 ? 'mistake' : 'before', { event: momentOf(access).event, node }, action);
     return { ...mark, place: lineOf(access) };
   });
+  const both: Action = {
+    kind: 'races',
+    access: describeAccess(pair[0], name),
+    other: describeAccess(pair[1], 'it') + placeOf(pair[1]),
+  };
   return {
     ...PROPERTY,
     key,
@@ -105,12 +111,7 @@ function raceFinding([key, races]: readonly [string, readonly SeenRace[]]): Find
     stack: [...pair.flatMap((access) => linesOf(access, momentOf(access))), ...furtherLines(races)].join('\n'),
     evidence:
       earlierAt.event === laterAt.event
-        ? [
-            {
-              ...marks[0]!,
-              text: `${marks[0]?.text}, while another goroutine ${describeAccess(pair[1], 'it')}${placeOf(pair[1])}`,
-            },
-          ]
+        ? [{ ...marks[0]!, ...evidence('mistake', { event: laterAt.event, node }, both) }]
         : marks.sort((a, b) => a.event - b.event),
   };
 }

@@ -1,6 +1,6 @@
-import { showNumber } from '../../base/show-number.ts';
-import type { Activity, LastReply, WaitingCall } from '../../harness/activity.ts';
-import type { Remark } from './failure.ts';
+import type { Activity } from '../../harness/activity.ts';
+import type { Remark } from './remarks.ts';
+import { remark } from './remarks.ts';
 
 /** A line of the submission at which the samples of a run were taken. */
 export interface BusyLine {
@@ -25,38 +25,10 @@ const SHARE_MIN = 0.05;
 /** @param isOneStep true if one step never ended, and false if the run had many. */
 export function describeBusy({ activity, lines = [] }: Busy, isOneStep: boolean): Remark[] {
   const busiest = lines.slice(0, LINES_MAX).filter(({ share }, rank) => rank === 0 || share >= SHARE_MIN);
-  const shares = busiest.map(({ frame, share }) => `  ${percent(share).padStart(5)} ${frame}`);
-  const texts = [
-    ...(activity === undefined || isOneStep ? [] : describeTraffic(activity)),
-    ...(activity?.waiting.map(describeWaiting) ?? []),
+  return [
+    ...(activity === undefined || isOneStep ? [] : [remark({ kind: 'traffic', activity })]),
+    ...(activity?.waiting ?? []).map((call) => remark({ kind: 'open-call', call })),
     // The failure's stack has the first one.
-    ...(busiest.length > 1
-      ? [['the busiest lines of your code, by their share of its time:', ...shares].join('\n')]
-      : []),
+    ...(busiest.length > 1 ? [remark({ kind: 'busiest-lines', lines: busiest })] : []),
   ];
-  return texts.map((text) => ({ text }));
-}
-
-function describeTraffic({ atMs, rpcs, commonest }: Activity): string[] {
-  const reached = `the run got as far as ${time(atMs)} of virtual time`;
-  if (commonest === undefined) return [`${reached}, without an RPC`];
-  const { method, reply } = commonest;
-  const last = reply === undefined ? '' : `; the last reply to one, by ${reply.server}: ${reply.value}`;
-  return [`${reached}, with ${showNumber(rpcs)} RPCs, ${percent(commonest.rpcs / rpcs)} of them ${method}${last}`];
-}
-
-export function describeWaiting({ node, method, args, sinceMs, reply }: WaitingCall): string {
-  return `${node} has been in ${method}(${args}) since ${time(sinceMs)}${reply === undefined ? '' : lastReply(reply)}`;
-}
-
-function lastReply({ server, method, value }: LastReply): string {
-  return `; the last reply to it, by ${server} to ${method}: ${value}`;
-}
-
-function time(ms: number): string {
-  return `${showNumber(ms, 0)} ms`;
-}
-
-function percent(share: number): string {
-  return `${Math.round(100 * share)} %`;
 }

@@ -22,7 +22,7 @@ export function onlyRepeats({ last: { from, to, method }, count, reply, event }:
       cause: 'repeats',
       expected: 'progress',
       actual: `${from.spec.name} has sent ${name} to ${to.spec.name} ${showTimes(count)}, and got ${abbreviate(reply)}`,
-      evidence: [evidence('consequence', { event, node: from }, `gets the same reply to ${name} again`)],
+      evidence: [evidence('consequence', { event, node: from }, { kind: 'gets-same-reply', rpc: name })],
       hint: 'why does the same exchange happen again? To let the run go on as it does in grading, add --seeds 1',
     },
   );

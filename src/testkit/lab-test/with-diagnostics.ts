@@ -5,6 +5,7 @@ import type { World } from '../../harness/world.ts';
 import { naming } from './failure.ts';
 import type { HeldUp } from './lab-test.ts';
 import { endedBy } from './observations/endings.ts';
+import { remark } from './remarks.ts';
 import type { RunFailure } from './test-run.ts';
 import { withRemark } from './worded.ts';
 
@@ -77,7 +78,8 @@ export function withDiagnostics(
   const [excused] = failure.kind === 'liveness' ? standstills : [];
   if (excused !== undefined) {
     const { node, message } = excused;
-    return withRemark(failure, { text: `${excuseOf(node)}, and meanwhile, on ${node.spec.name}, ${message}` });
+    const seen = { heldUp: excuseOf(node) ?? '', node: node.spec.name, how: message };
+    return withRemark(failure, remark({ kind: 'excused-standstill', ...seen }));
   }
   const ignored = failure.kind === 'liveness' ? diagnostics.find(({ kind }) => kind === 'ignored') : undefined;
   // Some solutions mark their no-op entries as invalid on purpose. Their commands are applied.
@@ -89,11 +91,9 @@ export function withDiagnostics(
   const warnings = diagnostics.filter((each) => each.kind === 'warning' || each === ignored);
   const first = warnings.find(({ kind, hint }) => kind === 'warning' && hint) ?? warnings[0];
   if (first === undefined || failure.kind === 'crash' || failure.kind === 'harness') return failure;
-  const text = [...new Set(warnings.map(({ message }) => message))].slice(0, WARNINGS_MAX).join('\n');
-  if (first === ignored || !first.hint) return withRemark(failure, { text });
+  const messages = [...new Set(warnings.map(({ message }) => message))].slice(0, WARNINGS_MAX);
+  if (first === ignored || !first.hint) return withRemark(failure, remark({ kind: 'warnings', messages }));
   // A program that has got work done may well live with what it was warned of.
-  if (commits > 0 || isService || failure.stack !== '')
-    return withRemark(failure, { text, hint: `The warning may be unrelated to the failure: ${first.hint}` });
-  const hint = `A possible cause is the warning: ${first.hint}`;
-  return withRemark(failure, { text, hint, stack: first.stack, isLikelyCause: true });
+  const kind = commits > 0 || isService || failure.stack !== '' ? 'unrelated-warnings' : 'suspect-warnings';
+  return withRemark(failure, remark({ kind, messages, hint: first.hint, stack: first.stack }));
 }

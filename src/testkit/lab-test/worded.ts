@@ -1,7 +1,7 @@
 import { uniqueBy } from '../../base/group-by.ts';
-import type { Remark } from './failure.ts';
 import { isRefuted } from './observations/observation.ts';
 import type { RunRecord } from './observed-run/run-record.ts';
+import type { Remark } from './remarks.ts';
 import type { RunFailure } from './test-run.ts';
 
 /**

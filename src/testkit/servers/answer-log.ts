@@ -52,9 +52,9 @@ export class AnswerLog implements Observer {
     const found = [...this.#clients].find(([{ spec }]) => spec.name === name);
     const { answer, unanswered } = found?.[1] ?? {};
     if (unanswered !== undefined) {
-      return [evidence('mistake', unanswered, `gets ${unanswered.method} from ${name}, and does not answer`)];
+      return [evidence('mistake', unanswered, { kind: 'does-not-answer', rpc: unanswered.method, from: name })];
     }
-    return answer === undefined ? [] : [evidence('consequence', answer, `answers ${name}, which keeps waiting`)];
+    return answer === undefined ? [] : [evidence('consequence', answer, { kind: 'answers-in-vain', client: name })];
   }
 
   onArrival({ from, to: node, method }: Rpc): void {

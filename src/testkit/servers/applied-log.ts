@@ -4,6 +4,7 @@ import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
 import { abbreviate } from '../../harness/trace/abbreviate.ts';
 import type { SnapshotSighting } from '../../sdk/programs/observe-raft.ts';
+import type { Action } from '../lab-test/actions/action.ts';
 import { type Clock, type Evidence, evidence, PropertyViolated, type Sighting } from '../lab-test/failure.ts';
 import type { Observation } from '../lab-test/observations/observation.ts';
 import { cut } from '../lab-test/observations/queries.ts';
@@ -103,7 +104,7 @@ export class AppliedLog implements Observer {
     const chosen = this.#chosen[index];
     return chosen === undefined
       ? []
-      : [evidence('mistake', chosen, `applies ${abbreviate(chosen.command)} at index ${index}`)];
+      : [evidence('mistake', chosen, { kind: 'applies-command', command: abbreviate(chosen.command), index })];
   }
 
   /** The entries whose command holds a text, as JSON, each where it was first applied. */
@@ -168,7 +169,7 @@ export class AppliedLog implements Observer {
         command: cut(command),
         last: before,
         isRepeat: index >= (applied?.first ?? Infinity) && index <= Math.max(...before),
-        evidence: this.#outOfOrder(node, Math.max(...before), `applies index ${index}`),
+        evidence: this.#outOfOrder(node, Math.max(...before), { kind: 'applies-index', index }),
       });
     }
     this.#advance(node, [index], applied?.first ?? index);
@@ -185,7 +186,7 @@ export class AppliedLog implements Observer {
         node: node.spec.name,
         index,
         reached: least,
-        evidence: this.#outOfOrder(node, least, `applies a snapshot that ends at index ${index}`),
+        evidence: this.#outOfOrder(node, least, { kind: 'applies-snapshot', index }),
       });
     }
     if (index > Math.max(...before)) this.#installed.set(node, this.installedBy(node) + 1);
@@ -211,8 +212,8 @@ export class AppliedLog implements Observer {
         firstAtMs: chosen.atMs,
         second: { node: node.spec.name, command: cut(command) },
         evidence: [
-          evidence('before', chosen, `applies ${abbreviate(chosen.command)} at index ${index}`),
-          evidence('consequence', this.#now(node), `applies ${abbreviate(command)} at index ${index}`),
+          evidence('before', chosen, { kind: 'applies-command', command: abbreviate(chosen.command), index }),
+          evidence('consequence', this.#now(node), { kind: 'applies-command', command: abbreviate(command), index }),
         ],
       });
     }
@@ -226,12 +227,12 @@ export class AppliedLog implements Observer {
     if (index !== undefined) events[index] = event;
   }
 
-  #outOfOrder(node: SimNode, lastApplied: number, what: string): Evidence[] {
+  #outOfOrder(node: SimNode, lastApplied: number, what: Action): Evidence[] {
     const event = this.#applied.get(node)?.events[lastApplied];
-    const did =
+    const did: Action =
       event === this.#boots.get(node)
-        ? `starts, and its service expects index ${lastApplied + 1}`
-        : `applies index ${lastApplied}`;
+        ? { kind: 'starts', expected: lastApplied + 1 }
+        : { kind: 'applies-index', index: lastApplied };
     const before = event === undefined ? [] : [evidence('before', { node, event }, did)];
     return [...before, evidence('mistake', this.#now(node), what)];
   }

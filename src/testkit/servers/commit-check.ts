@@ -45,13 +45,7 @@ export class CommitCheck implements Observer {
       method,
       args: cut(args),
       groups: this.#logs.map(({ servers }) => servers.map(({ spec }) => spec.name)),
-      evidence: [
-        evidence(
-          'mistake',
-          { node, event: this.#clock.event },
-          `returns from ${method}, although no new entry has been applied since the call`,
-        ),
-      ],
+      evidence: [evidence('mistake', { node, event: this.#clock.event }, { kind: 'returns-uncommitted', method })],
     });
   }
 

@@ -101,7 +101,7 @@ function describeRefusals(servers: readonly Progress[]): string[] {
 function lastApply(last: Progress | undefined): Evidence[] {
   if (last === undefined || last.index === 0) return [];
   const { server: node, event, index } = last;
-  return [evidence('before', { node, event }, `applies index ${index}, and nothing after it`)];
+  return [evidence('before', { node, event }, { kind: 'applies-last', index })];
 }
 
 /** The steps of the server that has refused most; undefined if none has refused much. */
@@ -110,25 +110,30 @@ function refusalEvidence(servers: readonly Progress[]): Evidence[] | undefined {
   if (most?.refusals === undefined) return undefined;
   const { server: node, refusals } = most;
   const { method, same, from } = refusals;
-  const [count, what] = same.count < REFUSALS_MIN ? [refusals.count, method] : [same.count, `the same ${method}`];
-  const [firstIn, firstFrom] =
-    same.count < REFUSALS_MIN ? [refusals.firstIn, refusals.firstFrom] : [same.firstIn, from];
-  const refuses = `rejects ${what} from ${from.spec.name}`;
+  const isSame = same.count >= REFUSALS_MIN;
+  const { count, firstIn } = isSame ? same : refusals;
+  const firstFrom = isSame ? from : refusals.firstFrom;
   const asksAgain =
-    same.count < REFUSALS_MIN || same.askedAgainIn === 0
+    !isSame || same.askedAgainIn === 0
       ? []
-      : [evidence('mistake', { node: from, event: same.askedAgainIn }, `sends ${node.spec.name} ${what} again`)];
+      : [
+          evidence(
+            'mistake',
+            { node: from, event: same.askedAgainIn },
+            { kind: 'sends-same-again', to: node.spec.name, rpc: method },
+          ),
+        ];
   return [
     evidence(
       asksAgain.length > 0 ? 'before' : 'consequence',
       { node, event: firstIn },
-      `rejects ${method} from ${firstFrom.spec.name}, the first of ${showNumber(count)} times`,
+      { kind: 'rejects-first', rpc: method, from: firstFrom.spec.name, count },
     ),
     ...asksAgain,
     evidence(
       'consequence',
       { node, event: refusals.lastIn },
-      `${refuses} again, after ${showNumber(count - 1)} rejections`,
+      { kind: 'rejects-again', rpc: method, isSame, from: from.spec.name, earlier: count - 1 },
     ),
   ];
 }

@@ -72,7 +72,7 @@ test('a note says how hard all runs have tried', () => {
     run: { ...passed(broken('own-term', attempts)), findings: [{ reason: 'suspicion', key: 'suspicion own-term' }] },
   });
   expect(withEffort([noted(3), noted(2)])[0].run.findings[0].remarks).toEqual([
-    { text: 'labs aimed 5 schedules of faults at this mistake, in 2 runs, without harm' },
+    { kind: 'harmless-attempts', text: 'labs aimed 5 schedules of faults at this mistake, in 2 runs, without harm' },
   ]);
 });
 

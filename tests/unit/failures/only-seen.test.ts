@@ -4,7 +4,7 @@ import { entriesProgress } from '../../../src/failures/obligations/progress/repl
 import { snapshotTakenIn } from '../../../src/failures/obligations/raft/raft-variables.ts';
 import { violationsIn } from '../../../src/failures/obligations/raft/violations.ts';
 import { needlessElections } from '../../../src/failures/waits/election-waits.ts';
-import { reachedAt } from '../../../src/failures/waits/wait.ts';
+import { reachedAt } from '../../../src/failures/waits/live-groups.ts';
 import { RecordedRun } from '../../../src/testkit/lab-test/observed-run/recorded-run.ts';
 import { learnRoles } from '../../../src/testkit/servers/noted-run/learn-roles.ts';
 

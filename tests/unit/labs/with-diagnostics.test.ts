@@ -9,7 +9,7 @@ import { unsentFindings } from '../../../src/testkit/lab-test/unsent-fields.ts';
 import { withDiagnostics } from '../../../src/testkit/lab-test/with-diagnostics.ts';
 import { worded } from '../../../src/testkit/lab-test/worded.ts';
 
-const FAILURE = { kind: 'liveness', actual: 'no answer', hint: 'its own hint', stack: '' } as RunFailure;
+const FAILURE = { kind: 'liveness', actual: 'no answer', hint: 'its own hint', stack: '', evidence: [] } as RunFailure;
 const WARNINGS = [{ ...describeWarning('labgob error: lower-case field gid of machine in RPC'), node: {} as SimNode }];
 
 test('a warning of a program that has applied commands takes no place, and its advice follows the hint', () => {

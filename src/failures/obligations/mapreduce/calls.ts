@@ -1,3 +1,5 @@
+import type { Action } from '../../../testkit/lab-test/actions/action.ts';
+import type { Declaration } from '../../../testkit/lab-test/actions/jobs.ts';
 import type { ParsedCode } from '../../own-code/parsed-code.ts';
 import { field, nameOf, shorten } from '../../record/describe-step.ts';
 import type { Trail } from '../../trail/trail.ts';
@@ -10,12 +12,12 @@ export const callsKnownMethods: Obligation<Trail> = ({ run, code }) =>
     const error = run.record.texts[value ?? -1]?.startsWith('{"error":') ? field(run.value(value), 'error') : undefined;
     if (typeof error !== 'string' || !error.startsWith("rpc: can't find")) return undefined;
     const declared = code && declarationOf(code, nameOf(message));
-    const what = `calls ${method}, and gets the error ${shorten(error, 80)}${declared ? `; ${declared}` : ''}`;
+    const what: Action = { kind: 'calls-unknown-method', method, error: shorten(error, 80), declared };
     return [{ ...mistake(run, sent, what, 'rpc-name'), effect: 'send' }];
   });
 
 /** A method that nobody can call has no statements, so it is looked for in the source. */
-function declarationOf({ program }: ParsedCode, name: string): string | undefined {
+function declarationOf({ program }: ParsedCode, name: string): Declaration | undefined {
   const method = program.funcs.find((each) => each.receiver && each.name.toLowerCase() === name.toLowerCase());
-  return method && `${method.file}:${method.firstLine} declares ${method.name}(${method.params.join(', ')})`;
+  return method && { file: method.file, line: method.firstLine, name: method.name, params: method.params };
 }

@@ -1,4 +1,5 @@
 import { placesIn } from '../../../submission/stack-map.ts';
+import { type Action, recorded } from '../../../testkit/lab-test/actions/action.ts';
 import { isOutputName } from '../../../testkit/lab-test/observations/output-files.ts';
 import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { TextId } from '../../../testkit/lab-test/observed-run/run-record.ts';
@@ -19,7 +20,7 @@ export const onlyOutputLooksLikeOutput: Obligation<Trail> = ({ run, failure: { s
     all.find(({ target }) => target === subject) ??
     all.find((each) => isRenamed && each.name.startsWith('mr-out') && isLeft(each));
   if (made === undefined) return undefined;
-  const found = mistake(run, made.event, showFileOperation(made), 'output-name');
+  const found = mistake(run, made.event, recorded(showFileOperation(made)), 'output-name');
   return [{ ...found, effect: made.operation === 'write' ? 'create' : 'rename' }];
 };
 
@@ -31,7 +32,10 @@ export const outputAppearsWhole: Obligation<Trail> = ({ run, failure }) => {
   if (change.operation !== 'write') return [{ ...named, certainty: 'proved', effect: 'remove' }];
   const opening = writesUpTo(change).find(({ node }) => node === change.node) ?? change;
   return [
-    { ...mistake(run, opening.event, `writes ${change.name} in place`, 'write-and-rename'), effect: 'create' as const },
+    {
+      ...mistake(run, opening.event, { kind: 'writes-in-place', file: change.name }, 'write-and-rename'),
+      effect: 'create' as const,
+    },
   ];
 };
 
@@ -65,10 +69,15 @@ function overwrite(run: RecordedRun, change: FileOperation): KeyEvent[] | undefi
   const [inputs, others] = [inputsOf(own), new Set(inputsOf(other))];
   if (inputs.some((input) => others.has(input))) return undefined;
   if (inputs.length === 0 || others.size === 0) {
-    const replaces = `replaces ${change.target}, which ${run.name(other.node)} has written after the reply ${showReply(run, other.given)}`;
+    const replaces: Action = {
+      kind: 'replaces-file-of-worker',
+      file: change.target,
+      worker: run.name(other.node),
+      reply: showReply(run, other.given),
+    };
     return [cause(run, change.event, replaces, { effect: 'rename' })];
   }
-  const what = `replaces ${change.target}, which holds the result of another task, ${showReply(run, other.given)}`;
+  const what: Action = { kind: 'replaces-file-of-task', file: change.target, task: showReply(run, other.given) };
   return [{ ...mistake(run, change.event, what, 'own-files'), effect: 'rename' as const }];
 }
 
@@ -88,14 +97,14 @@ function spoilerOf(run: RecordedRun, use: FileOperation): KeyEvent[] | undefined
   const [end = use] = use.isChange || use.isMissing ? [] : stepsOf(run, use.node, use.event);
   const before = changes.filter(({ event }) => event < end.event);
   const last = before.at(-1);
-  const uses = use.isChange ? [] : [consequence(run, use.event, showFileOperation(use))];
-  const opens = (write: FileOperation, what: string) => [
+  const uses = use.isChange ? [] : [consequence(run, use.event, recorded(showFileOperation(use)))];
+  const opens = (write: FileOperation, what: Action) => [
     { ...mistake(run, write.event, what, 'write-and-rename'), effect: 'create' as const },
     ...uses,
   ];
   if (use.isMissing) {
     if (use.isChange || last === undefined || last.isMissing) return undefined;
-    const what = `${showFileOperation(last)}, which another attempt of the task needs`;
+    const what: Action = { kind: 'removes-needed-file', operation: showFileOperation(last) };
     return [{ ...mistake(run, last.event, what, 'keep-inputs'), effect: 'remove' as const }, ...uses];
   }
   const makerOf = (write: FileOperation | undefined) => attemptAt(run, write?.event);
@@ -110,8 +119,8 @@ function spoilerOf(run: RecordedRun, use: FileOperation): KeyEvent[] | undefined
   );
   if (again?.lastWrite !== undefined)
     return [
-      seen(run, again.lastWrite.event, `writes ${use.name}`),
-      ...opens(again, `appends to ${use.name}, which holds what an earlier attempt has written`),
+      seen(run, again.lastWrite.event, { kind: 'writes-file', file: use.name }),
+      ...opens(again, { kind: 'appends-to-earlier-attempt', file: use.name }),
     ];
   const writer = last?.operation === 'write' && last.node !== use.node ? makerOf(last) : undefined;
   const finished = writer?.files.findLast(({ name }) => name === use.name)?.event ?? 0;
@@ -121,5 +130,5 @@ function spoilerOf(run: RecordedRun, use: FileOperation): KeyEvent[] | undefined
   );
   if (use.isChange || !wasWhole || !isUnfinished) return undefined;
   const opening = writer.files.find(({ name, isChange }) => isChange && name === use.name) ?? use;
-  return opens(opening, `writes ${use.name} in place, and has not finished when the file is read`);
+  return opens(opening, { kind: 'writes-while-read', file: use.name });
 }

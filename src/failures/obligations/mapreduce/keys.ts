@@ -1,5 +1,5 @@
 import { cutMiddle } from '../../../base/cut-middle.ts';
-import { showTimes } from '../../../base/show-number.ts';
+import type { Action } from '../../../testkit/lab-test/actions/action.ts';
 import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { shorten } from '../../record/describe-step.ts';
@@ -28,7 +28,7 @@ export const reducesKeyOnce: Obligation<Trail> = (trail) => {
   if (twice !== undefined) return twice;
   const unsorted = reducers.find(({ times }) => times > 1);
   if (unsorted !== undefined) {
-    const what = `calls the reduce function ${showTimes(unsorted.times)} for ${key} in one task`;
+    const what: Action = { kind: 'reduces-key-again', times: unsorted.times, key };
     return [{ ...mistake(run, unsorted.step.event, what, 'group-by-key'), effect: 'callback' }];
   }
   const second = reducers.find(({ attempt }) => attempt.task !== first.attempt.task);
@@ -39,8 +39,20 @@ export const reducesKeyOnce: Obligation<Trail> = (trail) => {
   if (second === undefined || one === undefined || two === undefined) return undefined;
   const shared = other?.find(({ naming }) => own?.some((each) => each.naming.target === naming.target));
   if (shared !== undefined)
-    return [reading(run, second.attempt, shared, `, which ${showTask(run, first.attempt)} has read, too`)];
-  const what = `puts ${key} into ${two.naming.target}, but ${showTask(run, one.maker)} has put it into ${one.naming.target}`;
+    return [
+      reading(run, second.attempt, shared, {
+        kind: 'reads-file-of-other-task',
+        file: shared.naming.target,
+        task: showTask(run, first.attempt),
+      }),
+    ];
+  const what: Action = {
+    kind: 'puts-key-elsewhere',
+    key,
+    file: two.naming.target,
+    task: showTask(run, one.maker),
+    otherFile: one.naming.target,
+  };
   return [asMistake(cause(run, lastWriting(trail, two.maker), what, { effect: 'print' }))];
 };
 
@@ -51,25 +63,30 @@ function readsOneTaskTwice(trail: Trail, attempt: TaskAttempt): KeyEvent[] | und
   const all = productsOf(trail);
   return firstOf(sources, (source) => {
     if (sources.filter((each) => each === source).length > 1)
-      return [asMistake(reading(run, attempt, source, ' twice'))];
+      return [asMistake(reading(run, attempt, source, { kind: 'reads-file-twice', file: source.naming.target }))];
     const other = sources.find(
       ({ maker, naming }) => maker.task === source.maker.task && naming.target !== source.naming.target,
     );
     // A solution may have a file for each key.
     const isFew = all.filter(({ maker }) => maker === source.maker).length <= taskAttemptsOf(run).length;
     if (other === undefined || !isFew) return undefined;
-    const both = `, and has read ${source.naming.target}: both come from ${showTask(run, source.maker)}`;
+    const both: Action = {
+      kind: 'reads-task-twice',
+      file: other.naming.target,
+      otherFile: source.naming.target,
+      task: showTask(run, source.maker),
+    };
     return [naming(run, other), reading(run, attempt, other, both)];
   });
 }
 
 function naming(run: RecordedRun, { naming: { event, target } }: Product): KeyEvent {
-  return cause(run, event, `writes ${cutMiddle(target, 60)}`, { effect: 'rename' });
+  return cause(run, event, { kind: 'writes-file', file: cutMiddle(target, 60) }, { effect: 'rename' });
 }
 
-function reading(run: RecordedRun, { files }: TaskAttempt, { naming: { target } }: Product, more: string): KeyEvent {
+function reading(run: RecordedRun, { files }: TaskAttempt, { naming: { target } }: Product, action: Action): KeyEvent {
   const { event = 0 } = files.find(({ name }) => name === target) ?? {};
-  return cause(run, event, `reads ${target}${more}`, { effect: 'read' });
+  return cause(run, event, action, { effect: 'read' });
 }
 
 /** The event of an attempt's last step that writes, or else of its last call of the application. */

@@ -1,5 +1,6 @@
 import { exitWhenFinished } from '../../../contract/mapreduce.ts';
 import { OUTCOME } from '../../../harness/nodes/variables/line-log.ts';
+import type { Action } from '../../../testkit/lab-test/actions/action.ts';
 import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedMessage } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { describeDifference } from '../../own-code/variable.ts';
@@ -25,7 +26,13 @@ export const runsGivenTask: Obligation<Trail> = ({ run }) => {
         return value === 0 && kept && kept === field(fieldsOf(twin), each);
       }) ?? [];
     if (name === undefined || files.length === 0) return undefined;
-    const what = `is given ${showReply(run, given)}, but reads ${task}, as for ${name} ${field(fieldsOf(twin), name)} of its last task`;
+    const what: Action = {
+      kind: 'runs-earlier-task',
+      reply: showReply(run, given),
+      task,
+      field: name,
+      value: String(field(fieldsOf(twin), name)),
+    };
     return [{ ...mistake(run, given.returned ?? 0, what, 'fresh-reply'), effect: 'send' as const }];
   });
 };
@@ -57,27 +64,29 @@ export const endsWhenDone: Obligation<Trail> = (trail) => {
   const until = order?.replied ?? exit.event;
   const open = attempts.find((attempt) => !isReported(run, attempt, until));
   if (open === undefined && failure.property !== exitWhenFinished.name) return undefined;
-  const state = open === undefined ? '' : `, although ${showTask(run, open)} has not been reported`;
-  return endingOf(trail, exit, state);
+  return endingOf(trail, exit, open && showTask(run, open));
 };
 
-/** The steps in which a process decides to end. @param state a clause about the work that is left. */
-function endingOf(trail: Trail, { node, event }: { node: number; event: number }, state: string): KeyEvent[] {
+/** The steps in which a process decides to end. @param open a task that has not been reported. */
+function endingOf(
+  trail: Trail,
+  { node, event }: { node: number; event: number },
+  open: string | undefined,
+): KeyEvent[] {
   const { run } = trail;
   const order = run.record.messages.findLast(({ from, returned }) => from === node && returned !== undefined);
   if (order?.replied !== undefined && order.returned !== undefined) {
-    const replies = `replies ${showReply(run, order)} to ${run.name(node)}${state}`;
+    const replies: Action = { kind: 'dismisses-worker', reply: showReply(run, order), worker: run.name(node), open };
     return [
       ...surplusReport(trail, order.replied),
       cause(run, order.replied, replies, partingFrom(trail, order.replied)),
-      cause(run, order.returned, 'exits after this reply', { effect: 'return' }),
+      cause(run, order.returned, { kind: 'exits-after-reply' }, { effect: 'return' }),
     ];
   }
   const last = (node === coordinatorOf(run) && lastDone(trail, event)) || stepsOf(run, node, 0, event).at(-1);
-  const what = node === coordinatorOf(run) ? `returns true from ${run.method('done')}()` : 'exits';
-  return last === undefined
-    ? []
-    : [...surplusReport(trail, event), cause(run, last.event, what + state, { effect: 'return' })];
+  const what: Action =
+    node === coordinatorOf(run) ? { kind: 'returns-done', method: run.method('done'), open } : { kind: 'exits', open };
+  return last === undefined ? [] : [...surplusReport(trail, event), cause(run, last.event, what, { effect: 'return' })];
 }
 
 /** The last report before an event that changes the coordinator's state, although the task had been reported before. */
@@ -92,7 +101,11 @@ function surplusReport({ run, code }: Trail, until: number): KeyEvent[] {
       .differencesIn(step)
       .findLast(({ site, after }) => !giving.has(site) && !after?.startsWith('at '));
     if (change === undefined) return [];
-    const what = `gets a second report of ${showTask(run, attempt)}, and changes ${describeDifference(change)}`;
+    const what: Action = {
+      kind: 'counts-second-report',
+      task: showTask(run, attempt),
+      change: describeDifference(change),
+    };
     const counts = cause(run, step.event, what, { site: change.site });
     return [Math.abs(Number(change.after) - Number(change.before)) === 1 ? asMistake(counts) : counts];
   });

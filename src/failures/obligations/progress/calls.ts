@@ -1,10 +1,11 @@
-import { showTimes } from '../../../base/show-number.ts';
+import type { Action } from '../../../testkit/lab-test/actions/action.ts';
 import { isSeenLeader, type RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { field } from '../../record/describe-step.ts';
 import { callWaits, isOfServer, pendingCalls } from '../../waits/call-waits.ts';
 import { electionWaits, needlessElections } from '../../waits/election-waits.ts';
-import { liveGroups, PATIENCE_MS, type Wait } from '../../waits/wait.ts';
+import { liveGroups } from '../../waits/live-groups.ts';
+import { PATIENCE_MS, type Wait } from '../../waits/wait.ts';
 import { asCause, asConsequence, firstOf, mistake, type Obligation, stepsOf } from '../obligation.ts';
 
 /** A call of a server’s own API returns. In a deadlock, it only waits for the culprit. */
@@ -26,11 +27,14 @@ export const leaderAcceptsCommands: Obligation = ({ run }) =>
     const [first, last] = [starts[0], starts.at(-1)];
     if (first === undefined || last === undefined || last.atMs - first.atMs < PATIENCE_MS || !starts.every(isRefusal))
       return undefined;
-    const what = `is leader, but returns isLeader false from ${run.method('start')}() ${showTimes(starts.length)}`;
+    const what: Action = { kind: 'refuses-commands', method: run.method('start'), times: starts.length };
     return [{ ...mistake(run, last.event, what, 'start-result'), effect: 'return' }];
   });
 
-/** Without a leader somebody stands, and a winner leads. A failure with a place has a warning that says why RPCs are not sent. */
+/**
+ * If there is no leader, a server starts an election, and a candidate with a majority becomes leader. A failure with a place has a
+ * warning that says why RPCs are not sent.
+ */
 export const electionsBegin: Obligation = ({ run, failure: { stack } }) => {
   const waits = liveGroups(run).flatMap((group) => (group.leader === undefined && !stack ? electionWaits(group) : []));
   return firstMistake(run, waits.filter(isBeyondTiming));
@@ -54,5 +58,5 @@ function isBeyondTiming(wait: Wait): boolean {
 }
 
 function firstMistake(run: RecordedRun, waits: readonly Wait[]): ReturnType<Obligation> {
-  return firstOf(waits, ({ text, mistake: found }) => found && [{ ...mistake(run, found.event, text), ...found }]);
+  return firstOf(waits, ({ mistake: found }) => found && [{ ...mistake(run, found.event, found.action), ...found }]);
 }

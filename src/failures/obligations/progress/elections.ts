@@ -1,9 +1,9 @@
 import { groupsOf, uniqueBy } from '../../../base/group-by.ts';
-import { showTimes } from '../../../base/show-number.ts';
+import type { Action } from '../../../testkit/lab-test/actions/action.ts';
 import { isSeenLeader, type RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import { nameOf, shorten } from '../../record/describe-step.ts';
 import { answeredCalls, candidaciesIn, type RaftCall, raftCalls } from '../../record/raft-calls.ts';
-import { liveGroups } from '../../waits/wait.ts';
+import { liveGroups } from '../../waits/live-groups.ts';
 import {
   asCause,
   cause,
@@ -29,9 +29,9 @@ export const skipsItself: Obligation = ({ run }) =>
     const { from, to, arrived } = message;
     if (from !== to || arrived === undefined) return undefined;
     if (!run.knownRoleAt(to, arrived - 1).isLeader || run.knownRoleAt(to, arrived).isLeader) return undefined;
-    const receives = mistake(run, arrived, `receives its own ${nameOf(message)}, and steps down`, 'skip-self');
+    const receives = mistake(run, arrived, { kind: 'receives-own-rpc', rpc: nameOf(message) }, 'skip-self');
     return [
-      cause(run, message.sent, `sends ${nameOf(message)} to itself`, { effect: 'send' }),
+      cause(run, message.sent, { kind: 'sends-to-itself', rpc: nameOf(message) }, { effect: 'send' }),
       { ...receives, isOmission: true },
     ];
   });
@@ -44,7 +44,7 @@ export const leaderStays: Obligation = ({ run }) => {
   });
   const sent = own.at(-1)?.[0].sent;
   if (sent === undefined || (own.length < TIMES_MIN && run.record.faults.length > 0)) return undefined;
-  return [{ ...mistake(run, sent, 'starts an election, although it is leader', 'stay-leader'), effect: 'send' }];
+  return [{ ...mistake(run, sent, { kind: 'starts-election-as-leader' }, 'stay-leader'), effect: 'send' }];
 };
 
 /** A server that hears of a higher term in a reply sends no more RPCs with a lower one. */
@@ -61,11 +61,7 @@ export const adoptsTermOfReply: Obligation = ({ run }) => {
         (call) => call.from === from && call.term < replyTerm && msBetween(run, returned, call.sent) > TIMEOUT_MS_MIN,
       );
       if (!later.some((call) => run.knownRoleAt(from, call.sent).term === call.term)) return undefined;
-      return staysInTerm(
-        run,
-        returned,
-        `sees term ${replyTerm} in a reply from ${run.name(to)}, but stays in term ${term}`,
-      );
+      return staysInTerm(run, returned, { kind: 'ignores-term-of-reply', seen: replyTerm, from: run.name(to), term });
     },
   );
 };
@@ -81,11 +77,16 @@ export const adoptsTermOfRequest: Obligation = ({ run, failure }) => {
   const lasts = call && unheeded.length >= TIMES_MIN && msBetween(run, call.replied) >= TIMEOUT_MS_MIN;
   const last = run.step(failure.event);
   if (!call || !(lasts || (last?.node === call.to && last.returns?.[0]?.method === 'getState'))) return undefined;
-  const what = `answers ${nameOf(call)} of term ${call.term}, but stays in term ${run.knownRoleAt(call.to, call.replied).term}`;
+  const what: Action = {
+    kind: 'ignores-term-of-request',
+    rpc: nameOf(call),
+    seen: call.term,
+    term: run.knownRoleAt(call.to, call.replied).term,
+  };
   return staysInTerm(run, call.replied, what);
 };
 
-function staysInTerm(run: RecordedRun, event: number, what: string): KeyEvent[] {
+function staysInTerm(run: RecordedRun, event: number, what: Action): KeyEvent[] {
   return [{ ...mistake(run, event, what, 'step-down'), variable: raftVariables(run).currentTerm, isUnchecked: true }];
 }
 
@@ -98,7 +99,12 @@ export const repliesWithTerm: Obligation = ({ run }) => {
   );
   if (mute.length < TIMES_MIN) return undefined;
   const call = mute[0]!;
-  const what = `is in term ${run.knownRoleAt(call.to, call.replied).term}, but rejects ${nameOf(call)} with the reply ${shorten(run.spelled(call.value), 80)}`;
+  const what: Action = {
+    kind: 'rejects-without-term',
+    term: run.knownRoleAt(call.to, call.replied).term,
+    rpc: nameOf(call),
+    reply: shorten(run.spelled(call.value), 80),
+  };
   return [{ ...mistake(run, call.replied, what, 'reply-term'), effect: 'reply', field: call.names.replyTerm }];
 };
 
@@ -120,7 +126,7 @@ export const waitsBetweenElections: Obligation = ({ run }) => {
         ({ sent }, place) => place > 0 && msBetween(run, own[place - 1]!.sent, sent) < TIMEOUT_MS_MIN,
       );
       if (hasty.length < STORM_MIN) return undefined;
-      const what = `starts an election ${showTimes(hasty.length)} less than ${TIMEOUT_MS_MIN} ms after the previous one`;
+      const what: Action = { kind: 'starts-elections-hastily', times: hasty.length, ms: TIMEOUT_MS_MIN };
       return [{ ...mistake(run, hasty[0]!.sent, what, 'wait-for-timeout'), effect: 'send' as const }];
     },
   );
@@ -157,7 +163,7 @@ function wrongVotes({ run, present }: Vacancy): KeyEvent[] | undefined {
   // An empty log has no last term. The candidate and the voter may express that with different numbers.
   const request = raftCalls(run).find(({ replied }) => replied === found[0]?.event);
   if (request?.names.logTerm === undefined || !(request.logTerm < 0)) return told;
-  const asks = `asks for votes with ${request.names.logTerm} ${request.logTerm}`;
+  const asks: Action = { kind: 'asks-with-log-term', field: request.names.logTerm, term: request.logTerm };
   return [cause(run, request.sent, asks, { field: request.names.logTerm }), ...told.map(asCause)];
 }
 
@@ -176,8 +182,8 @@ function deniedVotes({ run, candidacies }: Vacancy): KeyEvent[] | undefined {
   });
   if (denied.length < TIMES_MIN) return undefined;
   const { from, to, term, arrived = 0 } = denied[0]!;
-  const what = `denies its vote to ${run.name(from)}, whose log is up-to-date, although it has not voted in term ${term}`;
-  return tell(run, { rule: 'grant-vote', node: to, event: arrived, what, isSure: false });
+  const what: Action = { kind: 'denies-vote', candidate: run.name(from), term };
+  return tell(run, { rule: 'grant-vote', node: to, event: arrived, action: what, isSure: false });
 }
 
 function askedInTurn({ run, present, candidacies }: Vacancy): KeyEvent[] | undefined {
@@ -187,7 +193,7 @@ function askedInTurn({ run, present, candidacies }: Vacancy): KeyEvent[] | undef
     const unasked = present.find((node) => node !== from && !prompt.some(({ to }) => to === node));
     const awaited = prompt.at(-1);
     if (unasked === undefined || awaited?.lost === undefined) return [];
-    const what = `waits for the vote of ${run.name(awaited.to)}, and does not ask ${run.name(unasked)} meanwhile`;
+    const what: Action = { kind: 'asks-in-turn', awaited: run.name(awaited.to), unasked: run.name(unasked) };
     return { ...mistake(run, awaited.sent, what, 'call-in-parallel'), effect: 'send' as const };
   });
   return stuck.length * 2 > candidacies.length ? stuck.slice(0, 1) : undefined;
@@ -204,9 +210,9 @@ function splitVotes({ run, candidacies }: Vacancy): KeyEvent[] | undefined {
   // The first and the last of these elections may be incomplete.
   if (split.length < Math.max(TIMES_MIN, terms.length - 2)) return undefined;
   const [first, second] = [split[0]![0], split[0]![1]!];
-  const what = `starts an election at nearly the same time as ${run.name(first.from)}: the vote is split in ${split.length} of the last ${terms.length} terms`;
+  const what: Action = { kind: 'splits-vote', rival: run.name(first.from), splits: split.length, terms: terms.length };
   return [
-    seen(run, first.sent, `starts an election for term ${first.term}`),
+    seen(run, first.sent, { kind: 'starts-election', term: first.term }),
     { ...mistake(run, second.sent, what, 'random-timeout'), effect: 'chance' },
   ];
 }

@@ -1,6 +1,6 @@
 import { groupsOf } from '../../../base/group-by.ts';
-import { showNumber, showTimes } from '../../../base/show-number.ts';
 import { showPath } from '../../../harness/nodes/variables/value.ts';
+import type { Action } from '../../../testkit/lab-test/actions/action.ts';
 import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { termIn } from '../../../testkit/servers/rules/vocabulary.ts';
@@ -65,19 +65,30 @@ function isRefused(run: RecordedRun, series: Series): KeyEvent[] | undefined {
   if (last === undefined || refused.length < TIMES_MIN) return undefined;
   const indices = new Set(refused.map(({ index }) => index));
   if ([...indices].filter((index) => indices.has(index + 1)).length >= TIMES_MIN && last.index > 0) {
-    const what = `backs up one entry per rejection by ${run.name(last.to)}, from index ${refused[0]?.index} to ${last.index}`;
+    const what: Action = {
+      kind: 'backs-up-singly',
+      follower: run.name(last.to),
+      from: refused[0]!.index,
+      to: last.index,
+    };
     return [{ ...mistake(run, refused[0]?.returned ?? 0, what, 'go-back-fast'), ...setting(run, 'nextIndex') }];
   }
   const same = refused.filter(({ index }) => index === last.index);
   const first = same[0]!;
   if (!lasts(run, same)) return undefined;
   const { index, from, to, name, replied, returned = 0 } = first;
-  const rejects = `rejects ${showNumber(same.length)} ${name} with ${first.names.index} ${index + first.zero}`;
+  const rejects: Action = {
+    kind: 'rejects-often',
+    count: same.length,
+    rpc: name,
+    field: first.names.index,
+    index: index + first.zero,
+  };
   const cause = causeOfRefusal(run, series, first);
   if (cause !== undefined) return [consequence(run, replied, rejects), ...cause];
   const isInvented = index === 0 && first.logTerm > 0 && series.some((call) => call.index === 0 && call.logTerm <= 0);
   if (isInvented) {
-    const what = `sends ${name} with ${first.names.logTerm} ${first.logTerm}, although no entry precedes those that it sends`;
+    const what: Action = { kind: 'invents-previous-entry', rpc: name, field: first.names.logTerm, term: first.logTerm };
     const wrong = { ...mistake(run, first.sent, what, 'true-append-request'), field: first.names.logTerm ?? 'term' };
     return [consequence(run, replied, rejects), wrong];
   }
@@ -87,7 +98,7 @@ function isRefused(run: RecordedRun, series: Series): KeyEvent[] | undefined {
   if (snapshot !== undefined) {
     if (differ(snapshot.logTerm, first.logTerm)) return withoutBlame(run, first, snapshot, rejects);
     const rule = run.appliedAt(to, last.replied) < index ? 'take-snapshot' : undefined;
-    const gets = mistake(run, snapshot.arrived, `gets a snapshot up to index ${index}, and then ${rejects}`, rule);
+    const gets = mistake(run, snapshot.arrived, { kind: 'after-snapshot', index, next: rejects }, rule);
     return [rule === undefined ? gets : { ...gets, isUnchecked: true }];
   }
   if (index <= run.appliedAt(to, replied) || series.some((call) => call.isAccepted && call.lastIndex >= index)) {
@@ -95,20 +106,20 @@ function isRefused(run: RecordedRun, series: Series): KeyEvent[] | undefined {
     // A rejection is wrong only if the follower has the very entry that the request asks for.
     if (index > 0 && (source === undefined || termIn(source, index) !== first.logTerm))
       return withoutBlame(run, first, source, rejects);
-    const what = `${rejects}, although its log has matched the leader’s up to there`;
+    const what: Action = { kind: 'despite-match', action: rejects };
     return [{ ...mistake(run, replied, what), isUnchecked: true }];
   }
   const overcounted = overcountedMatch(run, from, last.sent, index, [to]);
   if (overcounted !== undefined) return [consequence(run, replied, rejects), overcounted];
   if (lacksSnapshot(run, since)) {
-    const what = `sends ${run.name(to)} no snapshot, although its ${name} for the oldest entries that it has are rejected`;
+    const what: Action = { kind: 'sends-no-snapshot', follower: run.name(to), rpc: name };
     return [
       consequence(run, replied, rejects),
       { ...mistake(run, returned, what, 'snapshot-for-laggard'), isOmission: true },
     ];
   }
-  const again = `is rejected, and sends ${run.name(to)} the same ${name} ${showTimes(same.length)}`;
-  const rejection = seen(run, replied, `rejects ${name} from ${run.name(from)} at index ${index}`);
+  const again: Action = { kind: 'repeats-rejected-rpc', follower: run.name(to), rpc: name, times: same.length };
+  const rejection = seen(run, replied, { kind: 'rejects-at-index', rpc: name, leader: run.name(from), index });
   return [
     { ...rejection, ...conflictHint(run, first) },
     { ...mistake(run, returned, again, 'go-back'), ...setting(run, 'nextIndex') },
@@ -160,23 +171,29 @@ function withoutBlame(
   run: RecordedRun,
   refused: AnsweredCall,
   source: AnsweredCall | undefined,
-  rejects: string,
+  rejects: Action,
 ): KeyEvent[] {
   const { from, to, index, logTerm, replied } = refused;
   if (source === undefined || !differ(termIn(source, index), logTerm)) return [consequence(run, replied, rejects)];
-  const entry = `index ${index} with term ${termIn(source, index)}`;
+  const entry = { index, term: termIn(source, index) };
   const has =
     source.from === to
-      ? seen(run, source.sent, `sends ${entry}`)
-      : seen(run, source.replied, `gets ${entry} from ${run.name(source.from)}`);
+      ? seen(run, source.sent, { kind: 'sends-entry', ...entry })
+      : seen(run, source.replied, { kind: 'gets-entry', ...entry, leader: run.name(source.from) });
   const { kind, name, names, sent } = source;
   const field = kind === 'snapshot' ? names.logTerm : undefined;
-  const sending = field === undefined ? [] : [cause(run, sent, `sends ${name} with ${entry}`, { field })];
+  const sending =
+    field === undefined ? [] : [cause(run, sent, { kind: 'sends-snapshot-end', rpc: name, ...entry }, { field })];
   const unelected = modelOf(run, from)?.suspicions.findLast(
     ({ rule, node, term, event }) =>
       rule === 'only-leader-sends' && node === source.from && term === source.term && event <= source.sent,
   );
-  const refusal = consequence(run, replied, `${rejects}: ${run.name(from)} says that this entry has term ${logTerm}`);
+  const refusal = consequence(run, replied, {
+    kind: 'over-other-term',
+    action: rejects,
+    leader: run.name(from),
+    term: logTerm,
+  });
   return unelected ? [...tell(run, unelected), asConsequence(has), refusal] : [...sending, has, refusal];
 }
 
@@ -198,7 +215,7 @@ function causeOfRefusal(run: RecordedRun, series: Series, refused: AnsweredCall)
   );
   if (short !== undefined) {
     const field = short.names.index;
-    const sends = `sends ${short.name} up to index ${short.lastIndex}, although it has a snapshot up to index ${index}`;
+    const sends: Action = { kind: 'sends-earlier-snapshot', rpc: short.name, sent: short.lastIndex, own: index };
     return [cause(run, short.sent, sends, field === undefined ? {} : { field })];
   }
   const overcounted = overcountedMatch(run, from, sent, index, [to]);
@@ -210,7 +227,7 @@ function causeOfRefusal(run: RecordedRun, series: Series, refused: AnsweredCall)
   const next = Number(valueAt(run, from, sent, nextIndex && [...nextIndex, slotOf(run, refused)])?.text);
   if (Number.isNaN(next) ? lacksSnapshot(run, [refused]) : next <= success.lastIndex + refused.zero + 1)
     return undefined;
-  const what = `gets a success from ${run.name(to)} for its log up to index ${success.lastIndex}, and goes on after index ${index}`;
+  const what: Action = { kind: 'skips-entries', follower: run.name(to), matched: success.lastIndex, index };
   const rule = success.kind === 'snapshot' ? 'match-snapshot' : 'match-sent';
   return [{ ...mistake(run, success.returned, what, rule), ...setting(run, 'nextIndex') }];
 }
@@ -231,12 +248,18 @@ function isNotSent(run: RecordedRun, series: Series): KeyEvent[] | undefined {
   const follower = run.name(call.to);
   const success = series.find(({ isAccepted, lastIndex }) => isAccepted && lastIndex > call.index);
   if (success?.returned !== undefined) {
-    const stays = `gets a success from ${follower} for its log up to index ${success.lastIndex}, and keeps sending ${call.names.index} ${call.index + call.zero}`;
+    const stays: Action = {
+      kind: 'stays-at-index',
+      follower,
+      matched: success.lastIndex,
+      field: call.names.index,
+      index: call.index + call.zero,
+    };
     return [{ ...mistake(run, success.returned, stays, 'match-sent'), ...setting(run, 'nextIndex') }];
   }
   // A heartbeat need not say how far the follower is: some have 0 as their previous index.
   const due = Math.max(call.index, applied) + 1;
-  const what = `sends ${follower} only heartbeats, although index ${due} is committed and ${follower} has not applied it`;
+  const what: Action = { kind: 'sends-only-heartbeats', follower, index: due };
   return [{ ...mistake(run, call.sent, what, 'send-again'), isOmission: true }];
 }
 
@@ -252,7 +275,14 @@ function isNotCommitted(run: RecordedRun, [own]: Series, all: readonly Series[])
   const uncounted = firstOf(calls, (call) => uncountedSuccess(run, call));
   if (uncounted !== undefined) return [uncounted];
   const index = Math.min(...calls.map(({ lastIndex }) => lastIndex));
-  const what = `knows that ${calls.length + 1} of ${size} servers have index ${index}, and still sends ${first.names.commit} ${first.leaderCommit}`;
+  const what: Action = {
+    kind: 'does-not-commit',
+    holders: calls.length + 1,
+    size,
+    index,
+    field: first.names.commit,
+    sent: first.leaderCommit,
+  };
   const event = Math.max(...calls.map(({ returned = 0 }) => returned));
   return [{ ...mistake(run, event, what, 'count-replicas'), ...setting(run, 'commitIndex') }];
 }
@@ -264,7 +294,13 @@ function uncountedSuccess(run: RecordedRun, call: AnsweredCall): KeyEvent | unde
   const path = matchIndex && [...matchIndex, slotOf(run, call)];
   const [then, last] = [returned, Number.POSITIVE_INFINITY].map((at) => Number(valueAt(run, from, at, path)?.text));
   if (path === undefined || !(Number(last) < lastIndex + zero)) return undefined;
-  const what = `gets a success from ${run.name(to)} for its log up to index ${lastIndex}, and leaves ${showPath(path.slice(-2))} at ${then}`;
+  const what: Action = {
+    kind: 'leaves-match-index',
+    follower: run.name(to),
+    matched: lastIndex,
+    variable: showPath(path.slice(-2)),
+    value: Number(then),
+  };
   return { ...mistake(run, returned, what, 'match-sent'), ...setting(run, 'matchIndex') };
 }
 
@@ -293,17 +329,26 @@ function isNotApplied(run: RecordedRun, series: Series): KeyEvent[] | undefined 
   const kept = Number(valueAt(run, call.to, Number.POSITIVE_INFINITY, commitIndex)?.text);
   if (commitIndex !== undefined && kept < call.leaderCommit + call.names.commitZero) {
     const then = valueAt(run, call.to, call.replied, commitIndex)?.text;
-    const leaves = `learns that index ${call.leaderCommit} is committed, and leaves ${lastName(commitIndex)} at ${then}`;
+    const leaves: Action = {
+      kind: 'leaves-commit-index',
+      committed: call.leaderCommit,
+      variable: lastName(commitIndex),
+      value: then,
+    };
     return [{ ...mistake(run, call.replied, leaves, 'apply'), ...setting(run, 'commitIndex') }];
   }
   const later = stepsOf(run, call.to, call.replied).filter(({ applies }) => applies !== undefined);
   const last = later.at(-1);
   if (last !== undefined && later.length >= TIMES_MIN && msBetween(run, last.event) < PATIENCE_MS) {
-    const seconds = showNumber(msBetween(run, call.replied) / 1_000);
-    const what = `applies index ${applied}, ${seconds} s after it has learned that index ${call.leaderCommit} is committed`;
+    const what: Action = {
+      kind: 'applies-late',
+      index: applied,
+      afterMs: msBetween(run, call.replied),
+      committed: call.leaderCommit,
+    };
     return [{ ...mistake(run, last.event, what, 'apply-committed'), effect: 'sleep' }];
   }
-  const what = `learns that index ${call.leaderCommit} is committed, and applies nothing${applied === 0 ? '' : ` after index ${applied}`}`;
+  const what: Action = { kind: 'applies-nothing', committed: call.leaderCommit, applied };
   const rule = hasService ? undefined : Number.isNaN(kept) ? 'apply' : 'apply-committed';
   return [{ ...mistake(run, call.replied, what, rule), isOmission: true }];
 }
@@ -315,7 +360,7 @@ function isSentSingly(run: RecordedRun, series: Series): KeyEvent[] | undefined 
     return undefined;
   const lacking = (stateAt(run, last.from, last.sent).log.at(-1)?.index ?? 0) - last.index;
   if (!(lacking >= TIMES_MIN)) return undefined;
-  const what = `sends ${run.name(last.to)} one entry per ${last.name}, although that follower is ${showNumber(lacking)} entries behind`;
+  const what: Action = { kind: 'sends-entries-singly', follower: run.name(last.to), rpc: last.name, lacking };
   return [{ ...mistake(run, last.sent, what, 'send-all'), field: entriesField(last) }];
 }
 

@@ -1,6 +1,7 @@
+import type { Action } from '../../../testkit/lab-test/actions/action.ts';
 import { sizeOf } from '../../../testkit/lab-test/observed-run/saved-text.ts';
 import { raftCalls, raftGroups, understands } from '../../record/raft-calls.ts';
-import { liveGroups, notSending } from '../../waits/wait.ts';
+import { liveGroups, notSending } from '../../waits/live-groups.ts';
 import { firstOf, mistake, msBetween, type Obligation, stepsOf } from '../obligation.ts';
 import { raftVariables, snapshotTakenIn, valueAt } from '../raft/raft-variables.ts';
 import { changeOf } from '../raft/suspicions.ts';
@@ -32,7 +33,7 @@ export const laggardsGetSnapshot: Obligation = ({ run }) =>
       );
     const laggard = present.find((node) => node !== leader && !has(node));
     if (laggard === undefined) return undefined;
-    const what = `has discarded its log up to index ${index}, and sends no snapshot to ${run.name(laggard)}, which lacks that entry`;
+    const what: Action = { kind: 'withholds-snapshot', index, follower: run.name(laggard) };
     const { effect, missing } = notSending(run, { node: leader, since }, 'snapshot');
     return [
       { ...mistake(run, last.sent, what, 'snapshot-for-laggard'), ...(effect && missing && { effect, missing }) },
@@ -57,8 +58,7 @@ export const snapshotTrimsLog: Obligation = ({ run }) =>
     const { event, index } = first;
     const { log } = raftVariables(run);
     const [before = 0, after = 0] = [event - 1, event].map((at) => valueAt(run, node, at, log)?.parts?.size);
-    const does = after < before ? 'trims its log, but its saved state' : 'its saved state';
-    const what = `gets a snapshot up to index ${index} from its service, and ${does} does not get smaller`;
+    const what: Action = { kind: 'keeps-saved-log', index, isTrimmed: after < before };
     const site = after < before ? changeOf(run, event, log)?.[2] : undefined;
     return [{ ...mistake(run, event, what, 'trim-log'), ...(site === undefined ? { method: 'snapshot' } : { site }) }];
   });

@@ -1,4 +1,5 @@
 import { showPath, showValue } from '../../../harness/nodes/variables/value.ts';
+import type { Action } from '../../../testkit/lab-test/actions/action.ts';
 import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { marksIn } from '../../../testkit/servers/rules/marks.ts';
@@ -39,14 +40,17 @@ export function misplacedEntries(run: RecordedRun): Damage[] {
   const { step, entry, index, origin, isTrim } = found;
   const shown = showValue(asValue(entry), 40);
   const appended =
-    origin.event === step.event ? [] : [seen(run, origin.event, `appends ${shown} at index ${origin.index}`)];
-  const where = `${shown} at index ${index} of ${showPath(log.slice(1))}, although it belongs at index ${origin.index}`;
+    origin.event === step.event
+      ? []
+      : [seen(run, origin.event, { kind: 'appends-entry', entry: shown, index: origin.index })];
+  const where = { entry: shown, index, log: showPath(log.slice(1)), origin: origin.index };
   const call = raftCalls(run).find(({ arrived }) => arrived === step.event);
   const request = call && wrongRequest(run, call, found);
-  if (request !== undefined) return [damageBy(request, [...appended, consequence(run, step.event, `stores ${where}`)])];
+  if (request !== undefined)
+    return [damageBy(request, [...appended, consequence(run, step.event, { kind: 'misplaces-entry', ...where })])];
   const wrong = isTrim
-    ? mistake(run, step.event, `trims its log, and then has ${where}`, 'trim-at-index')
-    : mistake(run, step.event, `stores ${where}`, 'keep-index');
+    ? mistake(run, step.event, { kind: 'shifts-entry', ...where }, 'trim-at-index')
+    : mistake(run, step.event, { kind: 'misplaces-entry', ...where }, 'keep-index');
   const site =
     entry.writer.event === step.event
       ? entry.writer.site
@@ -65,7 +69,14 @@ function wrongRequest(run: RecordedRun, call: RaftCall, { entry, index, origin }
   const [mark] = marksIn(JSON.stringify(asValue(entry)));
   const sent = JSON.stringify(call.entries[index - call.index - 1]) ?? '';
   if (mark === undefined || marksIn(sent)[0] !== mark) return undefined;
-  const what = `sends ${call.name} with ${call.names.index} ${call.index + call.zero}, so that its entry at index ${origin.index} arrives as index ${index}`;
+  const what: Action = {
+    kind: 'sends-shifted-entry',
+    rpc: call.name,
+    field: call.names.index,
+    previous: call.index + call.zero,
+    origin: origin.index,
+    index,
+  };
   return { ...mistake(run, call.sent, what, 'true-append-request'), field: entriesField(call) };
 }
 

@@ -1,4 +1,5 @@
 import { showPath } from '../../../harness/nodes/variables/value.ts';
+import type { Action } from '../../../testkit/lab-test/actions/action.ts';
 import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import { termIn } from '../../../testkit/servers/rules/vocabulary.ts';
 import { type Path, type Variable, variableAt } from '../../own-code/variable.ts';
@@ -78,7 +79,7 @@ function staleWrite(
 ): KeyEvent | undefined {
   const own = run.knownRoleAt(to, arrived - 1).term;
   if (list.writer.event !== replied || arrived !== replied || !(term < own)) return undefined;
-  const what = `changes its log for a stale ${name} from term ${term} while in term ${own}`;
+  const what: Action = { kind: 'obeys-stale-rpc', rpc: name, stale: term, term: own };
   return { ...mistake(run, replied, what, 'refuse-old-term'), isUnchecked: true };
 }
 
@@ -93,7 +94,12 @@ function notStored(run: RecordedRun, { call, list, path }: Answered): KeyEvent |
     size > call.lastIndex
   )
     return undefined;
-  const what = `acknowledges index ${call.lastIndex}, but leaves ${showPath(path.slice(1))} at length ${size}`;
+  const what: Action = {
+    kind: 'acknowledges-unstored',
+    index: call.lastIndex,
+    log: showPath(path.slice(1)),
+    length: size,
+  };
   return { ...mistake(run, call.replied, what, 'append-new'), variable: path };
 }
 
@@ -102,7 +108,7 @@ function keptTail(run: RecordedRun, { call, list, path }: Answered): KeyEvent | 
   const [last, newest] = [termOf(list.parts?.get(`[${list.parts.size - 1}]`), call), termIn(call, call.lastIndex)];
   if (list.writer.event !== call.replied || !call.isAccepted || !(last < newest && last > 0)) return undefined;
   if (![...(list.parts?.values() ?? [])].some((entry) => termOf(entry, call) === newest)) return undefined;
-  const what = `stores an entry of term ${newest}, and keeps one of term ${last} after it in ${showPath(path.slice(1))}`;
+  const what: Action = { kind: 'keeps-older-tail', term: newest, kept: last, log: showPath(path.slice(1)) };
   return { ...mistake(run, call.replied, what, 'truncate-all'), site: list.writer.site };
 }
 
@@ -112,7 +118,7 @@ function keptConflict(run: RecordedRun, { call, list, path }: Answered, head: nu
   const indices = call.entries.map((_, place) => call.index + place + 1);
   const index = indices.find((each) => keptAt(each) < termIn(call, each));
   if (index === undefined) return undefined;
-  const what = `acknowledges index ${index} of term ${termIn(call, index)}, but keeps an entry of term ${keptAt(index)} there`;
+  const what: Action = { kind: 'keeps-conflict', index, term: termIn(call, index), kept: keptAt(index) };
   const focus = list.writer.event === call.replied ? { site: list.writer.site } : { variable: path };
   return { ...mistake(run, call.replied, what, 'truncate-all'), ...focus, isUnchecked: true };
 }

@@ -1,4 +1,5 @@
 import { showPath } from '../../../harness/nodes/variables/value.ts';
+import type { Action } from '../../../testkit/lab-test/actions/action.ts';
 import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { overlaps, type Path, type Variable } from '../../own-code/variable.ts';
@@ -43,17 +44,17 @@ function wrongRestore(run: RecordedRun, boot: RecordedStep, path: Path): Damage 
   const isCut = run.record.stops.some((stop) => stop.node === node && stop.event === saving.event);
   if (isCut) return undefined;
   const { name, was, is } = difference;
-  const restarts = `restarts with ${name} ${is}`;
+  const restarts: Action = { kind: 'restarts-with', variable: name, value: is };
   if (change !== undefined && differenceTo(saving.event - 1) === undefined && hasSaved(run, saving, path)) {
-    const what = `changes ${name} from ${is} to ${was}, but saves its state only before that`;
+    const what: Action = { kind: 'changes-after-save', variable: name, from: is, to: was };
     const lost = consequence(run, boot.event, restarts);
     return damageBy({ ...mistake(run, saving.event, what, 'persist'), site: change[2] }, [lost]);
   }
   if (change !== undefined && mayBeUnsaved(run, saving, path, restored)) return undefined;
-  const what = `${restarts}, although it was ${was} after its last step that saved the state`;
+  const what: Action = { kind: 'restores-other-value', variable: name, value: is, saved: was };
   return damageBy({ ...mistake(run, boot.event, what, 'restore'), variable: path, effect: 'decode' }, [
     // The run does not show whether the saving or the restoring has lost it.
-    cause(run, saving.event, `saves its state, and then has ${name} ${was}`, { effect: 'save' }),
+    cause(run, saving.event, { kind: 'saves-state', variable: name, value: was }, { effect: 'save' }),
   ]);
 }
 

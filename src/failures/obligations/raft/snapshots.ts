@@ -1,4 +1,6 @@
 import { showPath } from '../../../harness/nodes/variables/value.ts';
+import type { Action } from '../../../testkit/lab-test/actions/action.ts';
+import type { SnapshotData } from '../../../testkit/lab-test/actions/snapshots.ts';
 import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { marksIn } from '../../../testkit/servers/rules/marks.ts';
@@ -50,7 +52,9 @@ export function* wrongSnapshots(run: RecordedRun): Generator<Damage> {
     disks.set(node, disk);
     if (senders.has(event)) senders.set(event, disk);
     const untrue = installs.find(({ index, snapshot }) => !made.mayEndAt(run.record.texts[snapshot] ?? '', index));
-    const use = senders.has(event) ? 'sends that snapshot' : untrue && 'delivers that snapshot to its service';
+    const use: Action | undefined = senders.has(event)
+      ? { kind: 'sends-that-snapshot' }
+      : untrue && { kind: 'delivers-that-snapshot' };
     const call = untrue && calls.findLast(({ to, arrived = Number.NaN }) => to === node && arrived <= event);
     if (disk.wrong !== undefined && (use !== undefined || lastSteps.has(event))) {
       const others = use === undefined || event === disk.wrong.event ? [] : [seen(run, event, use)];
@@ -59,7 +63,7 @@ export function* wrongSnapshots(run: RecordedRun): Generator<Damage> {
       yield damageBy(forgotten ?? disk.wrong, sequels);
     } else if (untrue !== undefined) {
       const data = run.record.texts[untrue.snapshot] ?? '';
-      const delivers = `delivers ${made.describe(data)} to its service as the snapshot up to index ${untrue.index}`;
+      const delivers: Action = { kind: 'delivers-wrong-snapshot', data: made.contentOf(data), index: untrue.index };
       const delivery = {
         ...mistake(run, event, delivers, 'send-snapshot'),
         field: made.has(data) ? 'SnapshotIndex' : 'Snapshot',
@@ -77,7 +81,7 @@ function wrongTrim(run: RecordedRun, variable: Variable | undefined, index: numb
   const step = run.step(variable?.writer.event);
   const taken = step && step.told !== 'rpc' ? snapshotTakenIn(run, step)?.index : undefined;
   if (variable?.text !== String(index) || taken === undefined || taken === index) return undefined;
-  const what = `gets a snapshot up to index ${taken} from its service, and trims its log up to index ${index}`;
+  const what: Action = { kind: 'trims-at-other-index', taken, index };
   return { ...mistake(run, variable.writer.event, what, 'trim-at-index'), site: variable.writer.site };
 }
 
@@ -96,7 +100,7 @@ function forgottenSnapshot(run: RecordedRun, saving: number): KeyEvent | undefin
   const [path] = (variables && fieldsOf(variables).find(([, { text }]) => holds(text))) ?? [];
   const restored = valueAt(run, node, boot.event, path);
   if (path === undefined || restored === undefined || holds(restored.text)) return undefined;
-  const what = `restarts with ${showPath(path.slice(1))} ${restored.text}, although it held the saved snapshot before`;
+  const what: Action = { kind: 'forgets-snapshot', variable: showPath(path.slice(1)), value: restored.text };
   return { ...mistake(run, boot.event, what, 'reload-snapshot'), variable: path, effect: 'load' };
 }
 
@@ -111,10 +115,10 @@ function afterSave(
   // A log with no-op entries has greater indices than its service.
   const isNew = data !== '' && data !== before.data && index > before.index;
   if (isNew || !hasDisks(run) || !(made.endOf(data) < index)) return { data, index };
-  const what =
+  const what: Action =
     data === before.data
-      ? `saves a log that begins after index ${index}, but leaves ${made.describe(data)} on the disk`
-      : `replaces its saved snapshot up to index ${index} with ${made.describe(data)}`;
+      ? { kind: 'leaves-old-snapshot', index, data: made.contentOf(data) }
+      : { kind: 'replaces-snapshot', index, data: made.contentOf(data) };
   return { data, index, wrong: before.wrong ?? { ...mistake(run, event, what, 'save-snapshot'), effect: 'save' } };
 }
 
@@ -128,14 +132,20 @@ function wrongRequest(
   if (disk === undefined || !hasDisks(run)) return undefined;
   const { sent, name, names, index, message } = call;
   if (!made.mayEndAt(disk.data, index) && names.index !== undefined) {
-    const what = `sends ${name} with ${names.index} ${index}, although it has saved ${made.describe(disk.data)}`;
+    const what: Action = {
+      kind: 'sends-other-index',
+      rpc: name,
+      field: names.index,
+      index,
+      data: made.contentOf(disk.data),
+    };
     return { ...mistake(run, sent, what, 'send-snapshot'), field: names.index };
   }
   // Go's bytes are escaped in a message.
   if (message.args.length > disk.data.length && `${marksIn(message.args)}` === `${marksIn(disk.data)}`)
     return undefined;
   const [field] = Object.entries(parseMessage(message.args) ?? {}).find(([, value]) => typeof value !== 'number') ?? [];
-  const what = `sends ${name} with other data than its saved snapshot up to index ${index}`;
+  const what: Action = { kind: 'sends-other-data', rpc: name, index };
   return { ...mistake(run, sent, what, 'send-snapshot'), ...(field && { field }) };
 }
 
@@ -165,9 +175,9 @@ class MadeSnapshots {
     return isUnknown || this.#indicesOf(data)?.includes(index) === true;
   }
 
-  describe(data: string): string {
-    if (data === '') return 'an empty snapshot';
-    return this.has(data) ? `the snapshot up to index ${this.endOf(data)}` : 'data that no service has created';
+  contentOf(data: string): SnapshotData {
+    if (data === '') return 'empty';
+    return this.has(data) ? { upTo: this.endOf(data) } : 'foreign';
   }
 
   #indicesOf(data: string): number[] | undefined {

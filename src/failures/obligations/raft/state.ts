@@ -1,5 +1,6 @@
 import { durability } from '../../../contract/raft.ts';
 import { showPath } from '../../../harness/nodes/variables/value.ts';
+import type { Action } from '../../../testkit/lab-test/actions/action.ts';
 import { isSeenLeader, type RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { asValue, variableAt } from '../../own-code/variable.ts';
@@ -134,15 +135,18 @@ function* droppedEntries(run: RecordedRun): Generator<Damage> {
     if (step.told === 'rpc' || step.told === 'boot' || before === undefined) continue;
     if (!(last < before.last && end !== before.end)) continue;
     const index = snapshotTakenIn(run, step)?.index;
-    const drops = `drops the entries up to index ${before.last} from ${showPath(log.slice(1))}`;
+    const dropped = { last: before.last, log: showPath(log.slice(1)) };
     const { site } = list.writer;
     if (index !== undefined && index < before.last)
       yield damageBy({
-        ...mistake(run, step.event, `takes a snapshot up to index ${index}, and ${drops}`, 'trim-at-index'),
+        ...mistake(run, step.event, { kind: 'drops-entries-for-snapshot', index, ...dropped }, 'trim-at-index'),
         site,
       });
     else if (!isTrimmed && surelyLeads(run, step))
-      yield damageBy({ ...mistake(run, step.event, `${drops} while it is the leader`, 'leader-append-only'), site });
+      yield damageBy({
+        ...mistake(run, step.event, { kind: 'drops-entries-as-leader', ...dropped }, 'leader-append-only'),
+        site,
+      });
   }
 }
 
@@ -188,9 +192,17 @@ function* wrongSnapshotTerms(run: RecordedRun): Generator<Damage> {
     );
     if (call === undefined || isTold) continue;
     const { writer = written } = variableAt(variables, path) ?? {};
-    const what = `trims its log up to index ${index} with ${showPath(path.slice(1))} ${kept}, although that entry has term ${term}`;
-    const [at, does] = call.from === node ? [call.sent, 'sends'] : [call.arrived ?? event, 'rejects'];
-    const use = seen(run, at, `${does} ${call.name} with ${call.names.logTerm} ${call.logTerm} for index ${index}`);
+    const what: Action = { kind: 'keeps-wrong-snapshot-term', index, variable: showPath(path.slice(1)), kept, term };
+    const isSender = call.from === node;
+    const at = isSender ? call.sent : (call.arrived ?? event);
+    const use = seen(run, at, {
+      kind: 'uses-snapshot-term',
+      isSender,
+      rpc: call.name,
+      field: call.names.logTerm,
+      term: call.logTerm,
+      index,
+    });
     const { site } = writer.event === event ? writer : written;
     yield damageBy({ ...mistake(run, event, what, 'snapshot-term'), site }, [{ ...use, role: 'consequence' }]);
   }

@@ -5,6 +5,7 @@ import {
   termMonotonic,
   voteOnce,
 } from '../../../contract/raft.ts';
+import type { Action } from '../../../testkit/lab-test/actions/action.ts';
 import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import type { Suspicion } from '../../../testkit/servers/rules/group-model.ts';
@@ -89,7 +90,7 @@ function oldSnapshot(run: RecordedRun, step: RecordedStep | undefined): KeyEvent
     ) ?? {};
   if (step === undefined || index === undefined || arrived === undefined) return undefined;
   const applied = run.appliedAt(step.node, arrived - 1);
-  const what = `accepts a snapshot up to index ${index}, although it has applied index ${applied}`;
+  const what: Action = { kind: 'accepts-old-snapshot', index, applied };
   return applied > index ? [{ ...mistake(run, arrived, what, 'skip-old-snapshot'), isUnchecked: true }] : undefined;
 }
 
@@ -97,7 +98,7 @@ function oldSnapshot(run: RecordedRun, step: RecordedStep | undefined): KeyEvent
 export const appendsOnlyCommands: Obligation = ({ run }) =>
   firstOf(run.record.steps, ({ event, role }) => {
     const site = role?.isLeader ? changeOf(run, event, raftVariables(run).log)?.[2] : undefined;
-    return site === undefined ? undefined : [cause(run, event, 'becomes leader, and changes its log', { site })];
+    return site === undefined ? undefined : [cause(run, event, { kind: 'appends-as-new-leader' }, { site })];
   });
 
 /** The step that a note is about follows its rule. */
@@ -116,7 +117,7 @@ export const logSurvivesUntilCrash: Obligation = ({ run, failure }) => {
   );
   if (loss?.indices === undefined || loss.event < server.restartedIn || server.least.index >= loss.indices[1])
     return undefined;
-  const crash = consequence(run, step.event, 'crashes');
+  const crash = consequence(run, step.event, { kind: 'crashes' });
   // A server that has changed its term or role since then may crash for any reason.
   const isDirect = run.changesOf(step.node).every(({ at }) => at <= loss.event || at >= step.event);
   return isDirect ? [...(loss.event < step.event ? [crash] : []), ...tell(run, loss)] : undefined;

@@ -1,7 +1,8 @@
+import type { Action } from '../../../testkit/lab-test/actions/action.ts';
 import { oncePerRun, type RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { checkStep } from '../../../testkit/servers/rules/check-step.ts';
-import { GroupModel, type Suspicion } from '../../../testkit/servers/rules/group-model.ts';
+import { GroupModel, type SeenStep, type Suspicion } from '../../../testkit/servers/rules/group-model.ts';
 import { overlaps, type Path } from '../../own-code/variable.ts';
 import { answeredCalls, groupOf, raftCalls, understands } from '../../record/raft-calls.ts';
 import { raftStepsOf } from '../../record/raft-steps.ts';
@@ -36,13 +37,13 @@ export function modelOf(run: RecordedRun, node: number | null | undefined): Grou
 
 /** A suspicion as the mistake of an explanation. Where a variable went wrong before the step showed it, that write is the mistake. */
 export function tell(run: RecordedRun, suspicion: Suspicion): KeyEvent[] {
-  const { event, what, rule, basis = [] } = suspicion;
-  const before = basis.map((deed) => (OF_DELIVERY.includes(rule) ? cause : seen)(run, deed.event, deed.what));
-  const shown = { ...mistake(run, event, what, rule), ...focusOf(run, suspicion) };
+  const { event, action, rule, basis = [] } = suspicion;
+  const before = basis.map((step) => (OF_DELIVERY.includes(rule) ? cause : seen)(run, step.event, step.action));
+  const shown = { ...mistake(run, event, action, rule), ...focusOf(run, suspicion) };
   const write = wrongWrite(run, suspicion);
   if (write === undefined) return [...before, shown];
-  if (write.event === event) return [...before, { ...write, ...(write.rule === rule && { text: shown.text }) }];
-  return [...before, write, consequence(run, event, what)];
+  if (write.event === event) return [...before, { ...write, ...(write.rule === rule && { action, text: shown.text }) }];
+  return [...before, write, consequence(run, event, action)];
 }
 
 /** The part of a step that breaks a rule. */
@@ -89,9 +90,9 @@ function focusOf(
 }
 
 function wrongWrite(run: RecordedRun, suspicion: Suspicion): KeyEvent | undefined {
-  const { node, event, rule, what, indices: [from] = [0] } = suspicion;
+  const { node, event, rule, action, indices: [from] = [0] } = suspicion;
   const { currentTerm, log, commitIndex } = raftVariables(run);
-  const stale = rule === 'only-leader-sends' ? staleReply(run, event, what) : undefined;
+  const stale = rule === 'only-leader-sends' ? staleReply(run, event, action) : undefined;
   if (stale !== undefined) return stale;
   if (rule === 'one-vote') return clearedVote(run, suspicion);
   if (rule === 'grant-vote') return keptVote(run, suspicion);
@@ -99,7 +100,7 @@ function wrongWrite(run: RecordedRun, suspicion: Suspicion): KeyEvent | undefine
   if (rule === 'persist') {
     const { event: written, site = -1 } = valueAt(run, node, event, log)?.writer ?? {};
     if (written === undefined) return undefined;
-    return { ...mistake(run, written, 'appends to its log, and does not persist that', rule), site };
+    return { ...mistake(run, written, { kind: 'appends-unpersisted' }, rule), site };
   }
   const changed = {
     'truncate-on-conflict': log,
@@ -110,7 +111,7 @@ function wrongWrite(run: RecordedRun, suspicion: Suspicion): KeyEvent | undefine
     'term-grows': currentTerm,
   }[rule as string];
   const site = changeOf(run, event, changed)?.[2];
-  if (site !== undefined) return { ...mistake(run, event, what, rule), variable: changed };
+  if (site !== undefined) return { ...mistake(run, event, action, rule), variable: changed };
   const overcounted = OF_COUNTING.includes(rule) ? overcountedMatch(run, node, event, from) : undefined;
   if (overcounted !== undefined || ![...OF_COUNTING, 'own-term', 'follower-commit'].includes(rule)) return overcounted;
   const variable = valueAt(run, node, event, commitIndex);
@@ -118,12 +119,22 @@ function wrongWrite(run: RecordedRun, suspicion: Suspicion): KeyEvent | undefine
   if (!(Number(variable.text) >= from)) {
     // The variable is right, so the wrong number was made for the message.
     const field = raftCalls(run).find(({ sent, leaderCommit }) => sent === event && leaderCommit >= from)?.names.commit;
-    const text = `${what}; its own ${lastName(commitIndex)} is ${variable.text}`;
-    return field === undefined ? undefined : { ...mistake(run, event, text, 'send-commit'), field };
+    const sent: Action = {
+      kind: 'despite-own-variable',
+      action,
+      variable: lastName(commitIndex),
+      value: variable.text,
+    };
+    return field === undefined ? undefined : { ...mistake(run, event, sent, 'send-commit'), field };
   }
   const { writer, text } = variable;
   return {
-    ...mistake(run, writer.event, `sets ${lastName(commitIndex)} to ${text}, and then ${what}`, rule),
+    ...mistake(
+      run,
+      writer.event,
+      { kind: 'after-setting', variable: lastName(commitIndex), value: text, next: action },
+      rule,
+    ),
     site: writer.site,
   };
 }
@@ -151,50 +162,50 @@ export function overcountedMatch(
     if (to === leader || variable === undefined || !(Number(variable.text) >= index && acknowledged < index))
       return undefined;
     const name = `${lastName(matchIndex)}${slotOf(run, { to })}`;
-    const truth = `${run.name(to)} has acknowledged ${acknowledged > 0 ? `only index ${acknowledged}` : 'nothing'} in term ${term}`;
+    const match = { variable: name, value: variable.text, follower: run.name(to), acknowledged, term };
     const { event: written, site } = variable.writer;
     if (written < elected) {
-      const leaves = `becomes leader and leaves ${name} at ${variable.text}, although ${truth}`;
+      const leaves: Action = { kind: 'keeps-match-as-leader', ...match };
       return { ...mistake(run, elected, leaves, 'count-replicas'), variable: matchIndex };
     }
     const answered = calls.find(({ returned }) => returned === written);
     const isRejected = answered?.isAccepted === false;
     const ofReply = answered?.kind === 'snapshot' ? 'match-snapshot' : 'match-sent';
     const rule = answered === undefined ? 'count-replicas' : isRejected ? 'go-back' : ofReply;
-    const sets = `sets ${name} to ${variable.text}${isRejected ? ' on a rejection' : ''}, although ${truth}`;
+    const sets: Action = { kind: 'overcounts-match', ...match, isRejected };
     return staleReply(run, written, sets) ?? { ...mistake(run, written, sets, rule), site };
   });
 }
 
 /** A step that has done wrong on a reply which it had to ignore, because the term of the request is over. */
-function staleReply(run: RecordedRun, event: number, does: string): KeyEvent | undefined {
+function staleReply(run: RecordedRun, event: number, next: Action): KeyEvent | undefined {
   const call = raftCalls(run).find(({ returned }) => returned === event);
   if (call === undefined || call.kind === 'vote' || run.knownRoleAt(call.from, event).term <= call.term)
     return undefined;
-  const what = `acts on a stale reply to its ${call.name} of term ${call.term}, and ${does}`;
+  const what: Action = { kind: 'after-stale-reply', rpc: call.name, term: call.term, next };
   return { ...mistake(run, event, what, 'late-reply'), isUnchecked: true };
 }
 
 /** The change that a restart has undone, if it was never saved. Otherwise the restart itself is the mistake. */
 function unsavedChange(
   run: RecordedRun,
-  { node, event, indices, basis: [deed] = [] }: Suspicion,
+  { node, event, indices, basis: [earlier] = [] }: Suspicion,
 ): KeyEvent | undefined {
   const { term } = run.knownRoleAt(node, event - 1);
   const entered = run.changesOf(node).find(({ role }) => role?.term === term)?.at ?? 0;
-  const change = deed ?? { event: entered, what: `enters term ${term}` };
+  const change: Omit<SeenStep, 'node'> = earlier ?? { event: entered, action: { kind: 'enters-term', term } };
   const { currentTerm, votedFor, log } = raftVariables(run);
-  const isVote = deed !== undefined && indices === undefined;
+  const isVote = earlier !== undefined && indices === undefined;
   const lacksChange = (step: RecordedStep): boolean => {
     const saved = stateAt(run, node, step.event).fields.get(isVote ? 'votedFor' : 'currentTerm');
-    return isVote ? saved === null || Number(saved) < 0 : deed === undefined && Number(saved) < term;
+    return isVote ? saved === null || Number(saved) < 0 : earlier === undefined && Number(saved) < term;
   };
   // A later save may have erased a change that was saved at first.
   const saving = stepsOf(run, node, change.event - 1, event - 1).filter(({ persists }) => persists !== undefined);
   if (![...saving.slice(0, STATES_MAX), ...saving.slice(-1)].every(lacksChange)) return undefined;
   if (run.step(change.event)?.node !== node) return undefined;
-  const site = changeOf(run, change.event, isVote ? votedFor : deed ? log : currentTerm)?.[2];
-  const unsaved = mistake(run, change.event, `${change.what}, and does not persist that`, 'persist');
+  const site = changeOf(run, change.event, isVote ? votedFor : earlier ? log : currentTerm)?.[2];
+  const unsaved = mistake(run, change.event, { kind: 'without-persisting', action: change.action }, 'persist');
   return site === undefined ? unsaved : { ...unsaved, site };
 }
 
@@ -204,12 +215,19 @@ function clearedVote(run: RecordedRun, { node, event, term, basis: [first] = [] 
   const between = stepsOf(run, node, first.event, event - 1);
   const { votedFor } = raftVariables(run);
   const changes = (at: number, name: string, was: unknown, is: unknown) =>
-    was === is ? undefined : mistake(run, at, `changes ${name} from ${was} to ${is} within term ${term}`, 'one-vote');
+    was === is
+      ? undefined
+      : mistake(run, at, { kind: 'changes-vote', variable: name, from: String(was), to: String(is), term }, 'one-vote');
   if (votedFor !== undefined) {
     const step = between.find((each) => changeOf(run, each.event, votedFor) !== undefined);
     const [was, is] = [first, step].map((each) => each && valueAt(run, node, each.event, votedFor));
     if (was !== undefined && !(Number(was.text) >= 0)) {
-      const what = `${first.what}, but leaves ${lastName(votedFor)} at ${was.text}`;
+      const what: Action = {
+        kind: 'without-changing',
+        action: first.action,
+        variable: lastName(votedFor),
+        value: was.text,
+      };
       const field = raftCalls(run).find(({ replied }) => replied === first.event)?.names.yes;
       return { ...mistake(run, first.event, what, 'one-vote'), unassigned: votedFor, field };
     }
@@ -228,7 +246,12 @@ function keptVote(run: RecordedRun, { node, event }: Suspicion): KeyEvent | unde
   const initial = valueAt(run, node, stepsOf(run, node)[0]?.event ?? 0, votedFor);
   if (!term || !vote || !votedFor || vote.text === initial?.text || vote.writer.event >= term.writer.event)
     return undefined;
-  const what = `enters term ${term.text}, but leaves ${lastName(votedFor)} at ${vote.text}`;
+  const what: Action = {
+    kind: 'without-changing',
+    action: { kind: 'enters-term', term: Number(term.text) },
+    variable: lastName(votedFor),
+    value: vote.text,
+  };
   return { ...mistake(run, term.writer.event, what, 'grant-vote'), site: term.writer.site, unassigned: votedFor };
 }
 

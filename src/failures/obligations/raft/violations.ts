@@ -7,9 +7,9 @@ import {
   leaderNeedsMajority,
   stateMachineSafety,
 } from '../../../contract/raft.ts';
+import type { Action } from '../../../testkit/lab-test/actions/action.ts';
 import type { Evidence } from '../../../testkit/lab-test/failure.ts';
 import { isSeenLeader, type RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
-import { showTip } from '../../../testkit/servers/rules/group-model.ts';
 import { showCommand } from '../../record/describe-step.ts';
 import { groupOf, raftCalls } from '../../record/raft-calls.ts';
 import { consequence, firstOf, seen } from '../obligation.ts';
@@ -45,11 +45,15 @@ function secondLeader(run: RecordedRun): Violation | undefined {
   const firsts = new Map<string, { node: number; event: number }>();
   return firstOf(run.record.steps, ({ node, event, role }) => {
     if (!isSeenLeader(role)) return undefined;
-    const [key, leads] = [`${groupOf(run, node)} ${role.term}`, `is leader of term ${role.term}`];
+    const key = `${groupOf(run, node)} ${role.term}`;
     const first = firsts.get(key) ?? { node, event };
     firsts.set(key, first);
     if (first.node === node) return undefined;
-    return violation(electionSafety, consequence(run, event, `${leads}, too`), seen(run, first.event, leads));
+    return violation(
+      electionSafety,
+      consequence(run, event, { kind: 'is-leader-too', term: role.term }),
+      seen(run, first.event, { kind: 'is-leader', term: role.term }),
+    );
   });
 }
 
@@ -59,7 +63,7 @@ function unelectedLeader(run: RecordedRun): Violation | undefined {
     const isUnelected = modelOf(run, node)?.suspicions.some(
       (each) => each.node === node && each.term === role.term && each.isSure && UNELECTED.includes(each.rule),
     );
-    const leads = consequence(run, event, `is leader of term ${role.term}`);
+    const leads = consequence(run, event, { kind: 'is-leader', term: role.term });
     return isUnelected ? violation(leaderNeedsMajority, leads) : undefined;
   });
 }
@@ -73,8 +77,12 @@ function secondCommand(run: RecordedRun): Violation | undefined {
       firsts.set(key, first);
       // The record has only the beginning of a very long text.
       if (first.command === command || run.record.texts[command]?.endsWith('…')) return undefined;
-      const words = (text: number) => `applies ${showCommand(run.value(text))} at index ${index}`;
-      const [is, was] = [consequence(run, event, words(command)), seen(run, first.event, words(first.command))];
+      const applying = (text: number): Action => ({
+        kind: 'applies-command',
+        command: showCommand(run.value(text)),
+        index,
+      });
+      const [is, was] = [consequence(run, event, applying(command)), seen(run, first.event, applying(first.command))];
       return violation(stateMachineSafety, { ...is, index }, { ...was, index });
     }),
   );
@@ -92,7 +100,7 @@ function commitOfMinority(run: RecordedRun): Violation | undefined {
       const group = groupOf(run, node);
       const lacking = group.filter((other) => other !== node && (reached.get(other) ?? 0) < index).length;
       if (lacking * 2 < group.length) return undefined;
-      const what = `applies index ${index}, which ${lacking} of ${group.length} servers have never received`;
+      const what: Action = { kind: 'applies-on-minority', index, lacking, size: group.length };
       return violation(commitNeedsMajority, { ...consequence(run, event, what), index });
     });
   });
@@ -113,9 +121,12 @@ function incompleteLeader(run: RecordedRun): Violation | undefined {
       return model.servers.has(each.node) && each.term < term && Math.abs(difference) > 0;
     });
     if (lost === undefined) return undefined;
-    const entry = showTip(model.entryAt(lost.term, lost.index));
-    const elected = consequence(run, event, `becomes leader of term ${term} without ${entry}`);
-    return violation(leaderCompleteness, elected, { ...seen(run, lost.event, `applies ${entry}`), index: lost.index });
+    const entry = model.entryAt(lost.term, lost.index);
+    const elected = consequence(run, event, { kind: 'leads-without-entry', term, entry });
+    return violation(leaderCompleteness, elected, {
+      ...seen(run, lost.event, { kind: 'applies-entry', entry }),
+      index: lost.index,
+    });
   });
 }
 
@@ -134,9 +145,10 @@ function skippedIndex(run: RecordedRun): Violation | undefined {
       // A service may do without the no-ops of its Raft.
       if (run.record.endMs - (run.step(event)?.atMs ?? 0) > NOTICED_MS) return undefined;
       const before =
-        last.event === event || last.index === 0 ? [] : [seen(run, last.event, `applies index ${last.index}`)];
-      const order = last.index === 0 ? 'first' : `after index ${last.index}`;
-      const wrong = consequence(run, event, `applies index ${index} ${order}`);
+        last.event === event || last.index === 0
+          ? []
+          : [seen(run, last.event, { kind: 'applies-index', index: last.index })];
+      const wrong = consequence(run, event, { kind: 'applies-out-of-order', index, last: last.index });
       return violation(applyOrder, { ...wrong, role: 'mistake' }, ...before);
     });
   });

@@ -1,4 +1,5 @@
 import { freshReads } from '../../../contract/services.ts';
+import type { Action } from '../../../testkit/lab-test/actions/action.ts';
 import { shorten } from '../../record/describe-step.ts';
 import { groupOf } from '../../record/raft-calls.ts';
 import { attemptsOf, showRequest } from '../../record/requests.ts';
@@ -12,14 +13,16 @@ export const readsThroughLog: Obligation<Trail> = ({ run, failure, answer, opera
   const isUnnamed = failure.property === freshReads.name && failure.evidence.length === 0;
   const wrong =
     isUnnamed && answer !== undefined
-      ? mistake(run, replied, `answers ${showRequest(run, answer)}`)
+      ? mistake(run, replied, { kind: 'answers-request', request: showRequest(run, answer) })
       : namedIn(failure).find(({ event, role }) => event === replied && role === 'mistake');
   const isBehind = groupOf(run, to).some((node) =>
     stepsOf(run, node, 0, replied).some(({ applies }) => (applies?.at(-1)?.index ?? 0) > run.appliedAt(to, replied)),
   );
-  if (wrong === undefined || arrived !== replied || !isBehind || !READ.test(operation?.method ?? '')) return undefined;
-  const text = `${wrong.text}, without going through the log`;
-  return [{ ...wrong, text, rule: 'read-through-log', method: answer?.name.toLowerCase() }];
+  if (wrong?.action === undefined || arrived !== replied || !isBehind || !READ.test(operation?.method ?? ''))
+    return undefined;
+  const action: Action = { kind: 'without-log', action: wrong.action };
+  const { text } = seen(run, replied, action);
+  return [{ ...wrong, text, action, rule: 'read-through-log', method: answer?.name.toLowerCase() }];
 };
 
 /** A clerk returns no ErrVersion if an earlier request of the same put may have been executed. */
@@ -35,9 +38,9 @@ export const admitsMaybe: Obligation<Trail> = ({ run, key, failure }) => {
   const found = denied.find(({ isNamed }) => isNamed) ?? denied.at(-1);
   if (found === undefined) return undefined;
   const { arrived = 0, written = null } = found.taken;
-  const what = 'returns ErrVersion from a retry, although an earlier attempt has reached a server';
+  const what: Action = { kind: 'denies-retried-put' };
   return [
-    seen(run, arrived, `gets the put of ${shorten(written)}`),
+    seen(run, arrived, { kind: 'gets-put', value: shorten(written) }),
     { ...mistake(run, found.end, what, 'err-maybe'), effect: 'return' },
   ];
 };

@@ -1,5 +1,6 @@
 import { groupBy } from '../../../base/group-by.ts';
 import { immutableHistory, membership, replicaAgreement } from '../../../contract/shardctrler.ts';
+import type { Action } from '../../../testkit/lab-test/actions/action.ts';
 import type { Json, RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import type { ParsedCode } from '../../own-code/parsed-code.ts';
@@ -54,7 +55,7 @@ export const configurationsAreRight: Obligation<Trail> = (trail) => {
   );
   if (query === last && change?.end && change.method !== 'query' && change.call > same[0]!.step.event) return undefined;
   const part = failure.property === membership.name ? 'groups' : 'shards';
-  const what = `${applying(run, made.step)}makes configuration ${query.num}`;
+  const what: Action = applying(run, made.step, { kind: 'makes-config', num: query.num });
   return [cause(run, made.step.event, what, partIn(code, made, part))];
 };
 
@@ -104,13 +105,13 @@ function laterChange(run: RecordedRun, code: ParsedCode, num: number, own: reado
   const changed = own.find(({ whole }) => whole !== first?.whole);
   if (first === undefined || changed === undefined) return undefined;
   const { step, path, site } = changed;
-  const made = seen(run, first.step.event, `${applying(run, first.step)}has configuration ${num}`);
+  const made = seen(run, first.step.event, applying(run, first.step, { kind: 'has-config', num }));
   if (step.isRestart || step.installs)
-    return [made, cause(run, step.event, `restores another configuration ${num}`, { site })];
+    return [made, cause(run, step.event, { kind: 'restores-other-config', num }, { site })];
   const part = code.variables
     .differencesIn(step)
     .find((each) => path.every((segment, depth) => each.path[depth] === segment));
-  const what = `${applying(run, step)}changes the existing configuration ${num}${part ? `: ${describeDifference(part)}` : ''}`;
+  const what: Action = applying(run, step, { kind: 'changes-config', num, change: part && describeDifference(part) });
   return [made, { ...mistake(run, step.event, what, 'copy-config'), site }];
 }
 
@@ -121,8 +122,8 @@ function divergence(run: RecordedRun, code: ParsedCode, num: number, all: readon
   const other = made.find(({ whole }) => whole !== one?.whole);
   if (one === undefined || other === undefined) return undefined;
   const { step, site } = other;
-  const what = `${applying(run, step)}makes another configuration ${num} than ${run.name(one.step.node)} has made`;
-  const first = seen(run, one.step.event, `${applying(run, one.step)}makes configuration ${num}`);
+  const what: Action = applying(run, step, { kind: 'makes-other-config', num, other: run.name(one.step.node) });
+  const first = seen(run, one.step.event, applying(run, one.step, { kind: 'makes-config', num }));
   const [own, others] = [step, one.step].map((each) => changesIn(run, each).map(({ index }) => index));
   if (own?.length && !own.some((index) => others?.includes(index)))
     return [first, cause(run, step.event, what, { site })];
@@ -146,9 +147,8 @@ function changesIn(run: RecordedRun, { node, event }: RecordedStep): Change[] {
     .filter(({ text }) => !READ.test(text));
 }
 
-/** `applies Leave([7]), and `; empty if the change is not known. */
-function applying(run: RecordedRun, step: RecordedStep): string {
-  const [first, ...rest] = step.told === 'boot' ? [] : changesIn(run, step);
-  if (first === undefined) return '';
-  return `applies ${rest.length > 0 ? `${rest.length + 1} changes` : first.text}, and `;
+/** An action together with the changes that its step applies, if these are known. */
+function applying(run: RecordedRun, step: RecordedStep, next: Action): Action {
+  const changes = step.told === 'boot' ? [] : changesIn(run, step).map(({ text }) => text);
+  return changes.length === 0 ? next : { kind: 'after-changes', changes, next };
 }

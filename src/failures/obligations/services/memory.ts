@@ -1,4 +1,3 @@
-import { showNumber } from '../../../base/show-number.ts';
 import { showPath } from '../../../harness/nodes/variables/value.ts';
 import { fieldsOf, type Variable } from '../../own-code/variable.ts';
 import { requestsOf } from '../../record/requests.ts';
@@ -22,9 +21,10 @@ export const freesMemory: Obligation<Trail> = ({ run, code, failure }) => {
   const parts = [...(table?.parts?.values() ?? [])];
   const largest = parts.sort((a, b) => bytesOf(a) - bytesOf(b)).at(-1);
   if (path === undefined || largest === undefined) return undefined;
-  const size = `${showNumber(parts.length)} ${parts.length === 1 ? 'element' : 'elements'} and about ${showNumber(Math.ceil(bytes / 1_000))} kB`;
   const { event, site } = largest.writer;
-  return [cause(run, event, `writes to ${showPath(path)}, which has ${size} at the end`, { site })];
+  return [
+    cause(run, event, { kind: 'grows-table', variable: showPath(path), elements: parts.length, bytes }, { site }),
+  ];
 };
 
 /** The text of a long string ends with its length. */

@@ -1,4 +1,5 @@
 import { exactlyOnce } from '../../../contract/services.ts';
+import type { Action } from '../../../testkit/lab-test/actions/action.ts';
 import type { Json, RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import { field } from '../../record/describe-step.ts';
 import { type Attempts, attemptsOf, type Request } from '../../record/requests.ts';
@@ -38,9 +39,14 @@ export const retryKeepsNumber: Obligation<Trail> = ({ run, failure, key, answer 
     const retry = later.find(isRenumbered);
     const [id] = unlike(retry);
     if (retry === undefined || id === undefined) return undefined;
-    const what = `retries its ${method} with ${showIds([id])} instead of ${ids.find(({ name }) => name === id.name)?.value}`;
+    const what: Action = {
+      kind: 'renumbers-retry',
+      method,
+      id: showIds([id]),
+      before: ids.find(({ name }) => name === id.name)?.value,
+    };
     return [
-      seen(run, first.sent, `sends its ${method} with ${showIdsIn(run.value(first.args))}`),
+      seen(run, first.sent, { kind: 'sends-numbered', method, ids: showIdsIn(run.value(first.args)) }),
       { ...mistake(run, retry.sent, what, 'same-number'), field: id.name },
     ];
   });

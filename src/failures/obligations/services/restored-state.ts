@@ -1,34 +1,32 @@
+import type { Action } from '../../../testkit/lab-test/actions/action.ts';
+import type { Counter } from '../../../testkit/lab-test/actions/services.ts';
 import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { hasDisks } from '../../record/completeness.ts';
 import { cause, consequence, type KeyEvent, mistake, stepsOf } from '../obligation.ts';
 
 /** The run does not show whether the saving or the restoring has lost something, so both are told. */
-export function wrongRestore(run: RecordedRun, restore: RecordedStep, result: string): KeyEvent[] {
+export function wrongRestore(run: RecordedRun, restore: RecordedStep, counter: Counter): KeyEvent[] {
   const saved = savingOf(run, restore);
-  const what = `${restoring(restore)} a snapshot; ${result}`;
+  const what: Action = { kind: 'restores-wrong-counter', isRestart: restore.isRestart === true, counter };
   const [index, applied] = [restore.installs?.at(-1)?.index, run.appliedAt(restore.node, restore.event - 1)];
   if (index !== undefined && index < applied && !restore.isRestart) {
-    const goesBack = `installs a snapshot up to index ${index}, although it has applied index ${applied}; ${result}`;
+    const goesBack: Action = { kind: 'sets-counter-back', index, applied, counter };
     return [mistake(run, restore.event, goesBack, 'skip-old-snapshot')];
   }
-  if (saved === undefined) return [mistake(run, restore.event, `restarts; ${result}`)];
+  if (saved === undefined) return [mistake(run, restore.event, { kind: 'restarts-with-wrong-counter', counter })];
   if (
     hasDisks(run) &&
     saved.persists?.findLast(({ snapshot }) => snapshot !== undefined && run.record.texts[snapshot] === '')
   )
     return [
-      mistake(run, saved.event, 'saves its state without its snapshot', 'snapshot-at-start'),
-      consequence(run, restore.event, `restarts; ${result}`),
+      mistake(run, saved.event, { kind: 'saves-without-snapshot' }, 'snapshot-at-start'),
+      consequence(run, restore.event, { kind: 'restarts-with-wrong-counter', counter }),
     ];
   return [
-    { ...cause(run, saved.event, 'saves a snapshot'), effect: 'encode' },
+    { ...cause(run, saved.event, { kind: 'saves-snapshot' }), effect: 'encode' },
     { ...mistake(run, restore.event, what, 'restore-snapshot'), effect: 'decode' },
   ];
-}
-
-function restoring({ isRestart }: RecordedStep): string {
-  return isRestart ? 'restarts from' : 'installs';
 }
 
 /** The step in which the snapshot was made that a server restarts from, or gets from another server. */

@@ -1,3 +1,4 @@
+import type { Action } from '../../../testkit/lab-test/actions/action.ts';
 import type { Trail } from '../../trail/trail.ts';
 import { firstOf, mistake, type Obligation, stepsOf } from '../obligation.ts';
 import { wrongRestore } from './restored-state.ts';
@@ -21,11 +22,9 @@ export const executesEveryEntry: Obligation<Trail> = ({ run }) => {
     const own = life.flatMap(({ applies = [] }) => applies).filter(({ index }) => increments.includes(index)).length;
     const restored = life.findLast(({ isRestart, installs }) => isRestart || installs !== undefined);
     if (restored !== undefined && own < due)
-      return count < own
-        ? undefined
-        : wrongRestore(run, restored, `its replicated counter ends at ${count} instead of ${due}`);
+      return count < own ? undefined : wrongRestore(run, restored, { count, due });
     const event = life.findLast(({ applies }) => applies !== undefined)?.event;
-    const what = `has applied up to index ${last}, and its replicated counter is ${count} instead of ${due}`;
+    const what: Action = { kind: 'miscounts', applied: last, count, due };
     return event === undefined ? undefined : [mistake(run, event, what, 'do-every-op')];
   });
 };

@@ -35,9 +35,14 @@ export function lostValue({ sent }: Router, { lost, add, misses, others }: Loss)
     isLost: last.isLost,
     times: attempts.filter(({ node, to }) => node === last.node && to === last.to).length,
   };
-  const fate = last?.isLost ? '; it is lost, and never sent again' : `, which later lacks ${showValue(lost)}`;
   const mistake = last
-    ? evidence('mistake', last, `sends ${formatBody(bodyOf(last))} to ${miss.node.spec.name}${fate}`)
+    ? evidence('mistake', last, {
+        kind: 'sends-last-copy',
+        body: formatBody(bodyOf(last)),
+        to: miss.node.spec.name,
+        isLost: last.isLost,
+        value: showValue(lost),
+      })
     : shown('mistake', add);
   return new PropertyViolated(reachesAll, {
     kind: 'lost-value',
@@ -48,7 +53,11 @@ export function lostValue({ sent }: Router, { lost, add, misses, others }: Loss)
     others,
     trace: trace ?? (sent === undefined ? 'untraced' : 'none'),
     since,
-    evidence: inOrder([shown('before', add), mistake, shown('consequence', miss, `still lacks ${showValue(lost)}`)]),
+    evidence: inOrder([
+      shown('before', add),
+      mistake,
+      shown('consequence', miss, { kind: 'still-lacks', value: showValue(lost) }),
+    ]),
   });
 }
 

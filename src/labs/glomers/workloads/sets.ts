@@ -112,7 +112,11 @@ class GrowingSet implements WorkloadRun {
     };
     if (this.#targets === undefined) return;
     const { add, value, lastMiss = add } = slowest;
-    const late = shown('mistake', lastMiss, `still lacks ${value}, ${formatTime(this.#figures.maximumMs)} later`);
+    const late = shown('mistake', lastMiss, {
+      kind: 'lacks-for-long',
+      value: String(value),
+      after: formatTime(this.#figures.maximumMs),
+    });
     const [figures, targets] = [this.#figures, this.#targets];
     goingOn(world, () => expectTargets(figures, targets, inOrder([shown('before', add), late])));
   }

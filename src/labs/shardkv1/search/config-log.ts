@@ -95,7 +95,13 @@ export class ConfigLog {
 
   /** Without this, the failure would be explained by the operation that some clerk has finished last. */
   #evidenceOf({ node }: Controller, answer: ShardConfig): NonNullable<FailureDetails['evidence']> {
-    return [evidence('consequence', { node, event: this.#cluster.world.event }, `gets ${describe(answer)}`)];
+    return [
+      evidence(
+        'consequence',
+        { node, event: this.#cluster.world.event },
+        { kind: 'gets-config', config: describe(answer) },
+      ),
+    ];
   }
 
   /** A change has returned. If it was made, the groups that it has removed are needed no more. */

@@ -57,7 +57,11 @@ export function expectModel(
 
 /** The step that has ended a call. */
 export function answerOf({ clientId, input, metadata }: Call): Evidence {
-  return evidence('consequence', metadata as Sighting, `ends the ${input.method} of ${clientId}`);
+  return evidence('consequence', metadata as Sighting, {
+    kind: 'ends-operation',
+    method: input.method,
+    client: String(clientId),
+  });
 }
 
 export function named({ clientId, input, callAt }: Call): NamedCall & { atMs: number } {

@@ -1,4 +1,5 @@
 import { relative, sep } from 'node:path';
+import { remark } from '../../../testkit/lab-test/remarks.ts';
 import type { RunFailure } from '../../../testkit/lab-test/test-run.ts';
 import { calledRpc } from '../go-stack-map.ts';
 import { type Declaration, readDeclarations } from './declarations.ts';
@@ -72,12 +73,10 @@ export function blameSignature(program: Suspects, failure: RunFailure, hasOwnFra
     ...differences.filter(({ part, expected }) => part === 'parameters' && expected.receiver === '').map(ofTester),
     ...(program.usesNetRpc ? program.handlers : []),
   ];
-  const remarks = suspects.slice(0, 1).map((misfit) => ({
-    text: `${misfit.name} ${misfit.fault}: expected ${misfit.expected}, found ${misfit.found?.text}`,
-    hint: `A possible cause is the signature of ${misfit.name}: ${misfit.hint}`,
-    stack: frameOf(program, misfit).join('\n'),
-    isLikelyCause: true as const,
-  }));
+  const remarks = suspects.slice(0, 1).map((misfit) => {
+    const stack = frameOf(program, misfit).join('\n');
+    return remark({ kind: 'suspect-signature', ...misfit, found: misfit.found?.text ?? 'nothing', stack });
+  });
   return remarks.length === 0 ? undefined : { ...failure, remarks: [...(failure.remarks ?? []), ...remarks] };
 }
 

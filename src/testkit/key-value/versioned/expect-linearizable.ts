@@ -7,6 +7,7 @@ import { knownOutcome, maybeAfterRetry, oneWriterPerVersion, rightErrors } from 
 import { durableWrites, freshReads, linearizability, wholeValues } from '../../../contract/services.ts';
 import { Inconclusive, PropertyViolated, withCauses } from '../../lab-test/failure.ts';
 import { type AnomalyName, anomalyIn } from '../../lab-test/observations/anomalies.ts';
+import { type NearMiss, remark } from '../../lab-test/remarks.ts';
 import { versionedEvidence } from '../kv-evidence.ts';
 import { besideNearestWrite } from '../nearest-write.ts';
 
@@ -62,7 +63,9 @@ export function expectVersionsLinearizable(operations: readonly VersionedOperati
   withCauses(new Map(isEither ? [[property, `${STALE_GET}; ${property.hint}`]] : []), () => {
     throw new PropertyViolated(property, {
       ...anomalyIn(shown, anomaly, culprits.at(-1)?.input.op),
-      remarks: [{ text: nearest ?? verdict.reason, isSummary: true }],
+      remarks: [
+        remark(nearest ? { kind: 'nearest-write', ...nearest } : { kind: 'contradiction', reason: verdict.reason }),
+      ],
       evidence: versionedEvidence(culprits, isEither),
     });
   });
@@ -89,7 +92,7 @@ function explain(operations: readonly VersionedOperation[], { anomaly, culprits 
 function besideNearestPut(
   operations: readonly VersionedOperation[],
   { culprits }: NotLinearizable,
-): string | undefined {
+): NearMiss | undefined {
   const place = culprits.findLast((each) => originOfValue(operations, each) === 'no put');
   const { input: get, output } = known(operations[place ?? -1], 'get of a value that was never written');
   const puts = operations.flatMap(({ input }) => (input.op === 'put' && input.key === get.key ? input.value : []));

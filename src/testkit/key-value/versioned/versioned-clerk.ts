@@ -7,6 +7,7 @@ import { background } from '../../lab-test/background.ts';
 import { PropertyViolated } from '../../lab-test/failure.ts';
 import { asJson, namedCall } from '../../lab-test/observations/calls.ts';
 import type { Observation } from '../../lab-test/observations/observation.ts';
+import { remark } from '../../lab-test/remarks.ts';
 import type { Cluster } from '../../servers/cluster.ts';
 import { resultOf } from '../last-call.ts';
 import { besideNearestWrite } from '../nearest-write.ts';
@@ -73,7 +74,7 @@ export function failGet({ node }: VersionedClerk, key: string, found: VersionedV
     ...namedCall(node, 'get', [key]),
     result: resultOf(found),
     allowed: [resultOf(expected)],
-    ...(difference && { remarks: [{ text: difference }] }),
+    ...(difference && { remarks: [remark({ kind: 'differing-value', ...difference })] }),
   });
 }
 

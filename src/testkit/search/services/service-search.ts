@@ -72,7 +72,7 @@ function watchUnanswered(group: ServerGroup): () => Promise<void> {
       atMs: deliveredAtMs,
       withinMs: PATIENCE_MS,
       evidence: [
-        evidence('mistake', { node: to, event }, `gets ${method} from ${from.spec.name}, and does not answer`),
+        evidence('mistake', { node: to, event }, { kind: 'does-not-answer', rpc: method, from: from.spec.name }),
       ],
     });
   };

@@ -59,8 +59,8 @@ export class ElectedByMajority implements Observer {
       voters: votes.map((vote) => vote.node.spec.name),
       isExact: this.#isFigure2 === true,
       evidence: [
-        ...votes.map((vote) => evidence('before', vote, `votes for ${node.spec.name} in term ${term}`)),
-        evidence('mistake', { node, event: this.#clock.event }, `becomes leader in term ${term}`),
+        ...votes.map((vote) => evidence('before', vote, { kind: 'votes', candidate: node.spec.name, term })),
+        evidence('mistake', { node, event: this.#clock.event }, { kind: 'becomes-leader', term }),
       ],
     });
   }

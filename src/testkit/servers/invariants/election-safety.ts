@@ -25,8 +25,8 @@ export class ElectionSafety implements Observer {
         first: known.node.spec.name,
         second: node.spec.name,
         evidence: [
-          evidence('before', known, `becomes leader in term ${term}`),
-          evidence('consequence', { node, event: this.#clock.event }, `becomes leader in term ${term}, too`),
+          evidence('before', known, { kind: 'becomes-leader', term }),
+          evidence('consequence', { node, event: this.#clock.event }, { kind: 'becomes-leader-too', term }),
         ],
       });
     }

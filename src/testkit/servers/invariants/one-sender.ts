@@ -31,8 +31,8 @@ export class OneSender implements Observer {
       term,
       senders: [first, own].map(({ node, event }) => ({ node: node.spec.name, event })),
       evidence: [
-        evidence('before', first, `sends a leader’s request with term ${term}`),
-        evidence('consequence', own, `sends a leader’s request with term ${term}, too`),
+        evidence('before', first, { kind: 'sends-as-leader', term }),
+        evidence('consequence', own, { kind: 'sends-as-leader-too', term }),
       ],
     });
   }

@@ -205,8 +205,8 @@ export class PersistBeforeReply implements Observer {
         heard: heardIn,
         replied: event,
         evidence: [
-          ...(heardIn < event ? [evidence('before', { node, event: heardIn }, `hears of ${what}`)] : []),
-          evidence('mistake', { node, event }, `replies, and has not persisted ${what}`),
+          ...(heardIn < event ? [evidence('before', { node, event: heardIn }, { kind: 'hears-of', unsaved })] : []),
+          evidence('mistake', { node, event }, { kind: 'replies-unsaved', unsaved }),
         ],
       });
   }

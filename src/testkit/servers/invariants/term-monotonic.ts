@@ -58,8 +58,8 @@ export class TermMonotonic implements Observer {
         from: least,
         isAfterRestart: terms.current === 0 && node.isRestarted,
         evidence: [
-          evidence('before', { node, event: terms.event }, `is in term ${least}`),
-          evidence('mistake', { node, event: this.#clock.event }, `is in term ${term}`),
+          evidence('before', { node, event: terms.event }, { kind: 'is-in-term', term: least }),
+          evidence('mistake', { node, event: this.#clock.event }, { kind: 'is-in-term', term }),
         ],
       });
     }

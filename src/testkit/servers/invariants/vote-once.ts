@@ -3,6 +3,7 @@ import { voteOnce } from '../../../contract/raft.ts';
 import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
+import type { Action } from '../../lab-test/actions/action.ts';
 import { type Clock, evidence, PropertyViolated } from '../../lab-test/failure.ts';
 import type { ElectionSafety } from './election-safety.ts';
 import { Doubts } from './learned/doubts.ts';
@@ -76,7 +77,9 @@ function twoVotes(
   [first, second]: [Vote, Vote],
   { isCandidacy = false } = {},
 ): PropertyViolated {
-  const again = isCandidacy ? 'asks for votes' : `also votes for candidate ${second.candidateId}`;
+  const again: Action = isCandidacy
+    ? { kind: 'asks-for-votes', term }
+    : { kind: 'votes-again', candidate: `candidate ${second.candidateId}`, term };
   return new PropertyViolated(voteOnce, {
     kind: 'two-votes',
     node: node.spec.name,
@@ -86,8 +89,12 @@ function twoVotes(
     isCandidacy,
     isAfterRestart: first.incarnation !== second.incarnation,
     evidence: [
-      evidence('before', { node, event: first.event }, `votes for candidate ${first.candidateId} in term ${term}`),
-      evidence('mistake', { node, event: second.event }, `${again} in term ${term}`),
+      evidence(
+        'before',
+        { node, event: first.event },
+        { kind: 'votes', candidate: `candidate ${first.candidateId}`, term },
+      ),
+      evidence('mistake', { node, event: second.event }, again),
     ],
   });
 }

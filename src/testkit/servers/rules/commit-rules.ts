@@ -1,4 +1,5 @@
-import { type GroupModel, showTip } from './group-model.ts';
+import type { Action } from '../../lab-test/actions/action.ts';
+import type { GroupModel, SeenStep } from './group-model.ts';
 import type { Step } from './step.ts';
 
 /**
@@ -17,8 +18,8 @@ export function countReplicas(group: GroupModel, term: number): void {
   if (index > group.committed.index) group.committed = group.entryAt(term, index);
 }
 
-/** A leader calls an index committed. @param does a clause that says how: `applies index 7`. */
-export function checkCommit(group: GroupModel, step: Step, term: number, index: number, does: string): void {
+/** A leader calls an index committed. @param action the way in which it does so. */
+export function checkCommit(group: GroupModel, step: Step, term: number, index: number, action: Action): void {
   const leadership = group.leaderships.get(term);
   if (leadership?.leader !== step.node || group.size === 1 || !(index > 0)) return;
   const server = group.server(step.node);
@@ -29,23 +30,23 @@ export function checkCommit(group: GroupModel, step: Step, term: number, index: 
     const countsItself = holders * 2 > group.size && (holders - 1) * 2 <= group.size;
     if (!countsItself || index <= server.least.index || server.heard !== term || entry.term !== term) return;
     if (group.isSaved(server, entry) === false) {
-      const what = `${does}, and counts itself among the ${holders} of ${group.size} servers that have it, but has not persisted it`;
+      const what: Action = { kind: 'counting-itself', action, holders, size: group.size };
       group.suspect(step, 'persist', what, { indices: [server.least.index + 1, index] });
     }
     server.least = entry;
-    server.leastSince = { node: step.node, event: step.event, what: `commits ${showTip(entry)}` };
+    server.leastSince = { node: step.node, event: step.event, action: { kind: 'commits-entry', entry } };
     return;
   }
   const indices = [group.committed.index + 1, index] as const;
   const { stale } = leadership;
   if (holders * 2 > group.size) {
-    const what = `${does}, an entry from term ${entry.term}, as leader of term ${term}`;
+    const what: Action = { kind: 'of-earlier-term', action, entryTerm: entry.term, term };
     group.suspect(step, 'own-term', what, { indices });
   } else if (stale !== undefined && stale.call.lastIndex >= index) {
-    const what = `counts a stale acknowledgment from term ${stale.call.term} for index ${index} in term ${term}`;
+    const what: Action = { kind: 'counts-stale-acknowledgment', stale: stale.call.term, index, term };
     group.suspect({ ...step, event: stale.event }, 'late-reply', what, { indices });
   } else {
-    const what = `${does}, although only ${holders} of ${group.size} servers have acknowledged it`;
+    const what: Action = { kind: 'without-majority', action, holders, size: group.size };
     group.suspect(step, holders * 2 === group.size ? 'more-than-half' : 'count-replicas', what, { indices });
   }
   // Followers are right to believe their leader.
@@ -60,9 +61,9 @@ export function checkFollowerCommit(group: GroupModel, step: Step, index: number
   const call = group.read(step.arrived);
   const told =
     call?.kind === 'append' && call.leaderCommit >= index && call.lastIndex < index
-      ? `: the ${call.name} with ${call.names.commit} ${call.leaderCommit} ends at index ${call.lastIndex}`
-      : '';
-  const what = `applies index ${index}, although no leader has told it that its entry there is committed${told}`;
+      ? { rpc: call.name, field: call.names.commit, commit: call.leaderCommit, last: call.lastIndex }
+      : undefined;
+  const what: Action = { kind: 'applies-uncommitted', index, told };
   group.suspect(step, 'follower-commit', what, { indices: [index, index + group.leaderships.size] });
 }
 
@@ -72,15 +73,21 @@ export function checkApplyOrder(group: GroupModel, step: Step, index: number): v
   const { applied, snapshot, hasSnapshot, restartedIn } = group.server(node);
   const more = { indices: [index, index], isSure: false } as const;
   if (index !== applied + 1 && snapshot?.call.index === (index > applied ? index - 1 : applied)) {
-    const upTo = `snapshot up to index ${snapshot.call.index}`;
-    const what = `applies index ${index} ${index > applied ? 'before' : 'after'} its service has installed the ${upTo}`;
-    const basis = [{ node, event: snapshot.event, what: `gets a ${upTo}` }];
+    const what: Action = {
+      kind: 'applies-beside-snapshot',
+      index,
+      isEarly: index > applied,
+      upTo: snapshot.call.index,
+    };
+    const basis: SeenStep[] = [
+      { node, event: snapshot.event, action: { kind: 'gets-snapshot', upTo: snapshot.call.index } },
+    ];
     group.suspect(step, 'snapshot-in-turn', what, { ...more, basis });
   }
   // The index of the snapshot on the disk is unknown, so any first index may be the right one.
   if (applied === 0 && snapshot === undefined && hasSnapshot && restartedIn > 0 && step.isCut) {
-    const basis = [{ node, event: restartedIn, what: 'restarts from a snapshot' }];
-    const what = `applies index ${index} first, which does not follow its snapshot`;
+    const basis: SeenStep[] = [{ node, event: restartedIn, action: { kind: 'restarts-from-snapshot' } }];
+    const what: Action = { kind: 'applies-after-gap', index };
     group.suspect(step, 'snapshot-at-start', what, { ...more, basis });
   }
 }

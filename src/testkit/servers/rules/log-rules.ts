@@ -1,4 +1,5 @@
-import { EMPTY, type GroupModel, showPlace, showTip, type Tip } from './group-model.ts';
+import type { Action } from '../../lab-test/actions/action.ts';
+import { EMPTY, type GroupModel, placeOf, type Tip } from './group-model.ts';
 import { marksIn } from './marks.ts';
 import { parseMessage } from './parse-message.ts';
 import type { Step } from './step.ts';
@@ -35,18 +36,18 @@ function blameRequest(group: GroupModel, step: Step, call: Call, index: number):
   // An older entry that the server may well have, beyond the end of the log that it claimed as a candidate.
   const wasHidden = known.term === call.term && group.has(said, said) && (server.reached.get(said.term) ?? 0) >= index;
   if (wasHidden && candidacy !== undefined && leadership !== undefined && index > call.index) {
-    const what = `asks for votes with ${showPlace(candidacy.call)}, although its log has ${showTip(said)}`;
+    const what: Action = { kind: 'hides-entry', place: placeOf(candidacy.call), entry: said };
     const field = candidacy.call.names.index;
     group.suspect({ ...step, event: candidacy.event }, 'true-vote-request', what, { indices, ...(field && { field }) });
     leadership.base = said;
     return;
   }
   const field = index === call.index ? call.names.logTerm : undefined;
-  const sends = field === undefined ? `an entry of term ${said.term} for index ${index}` : showPlace(call);
+  const place = field === undefined ? undefined : placeOf(call);
   group.suspect(
     step,
     said.term <= 0 && server.hasSnapshot ? 'snapshot-term' : 'true-append-request',
-    `sends ${call.name} with ${sends}, although its entry at index ${index} has term ${known.term}`,
+    { kind: 'sends-wrong-term', rpc: call.name, place, said, term: known.term },
     // Some programs fill these fields only if there are entries.
     { indices, isSure: call.entries.length > 0 || call.kind === 'snapshot', ...(field && { field }) },
   );
@@ -103,7 +104,7 @@ export function checkFollower(group: GroupModel, step: Step, call: Call): void {
     return;
   }
   if (isAccepted && call.term < arrival.term) {
-    const what = `accepts a stale ${call.name} from term ${call.term} while in term ${arrival.term}`;
+    const what: Action = { kind: 'accepts-stale-rpc', rpc: call.name, stale: call.term, term: arrival.term };
     const indices = [call.index + 1, Number.POSITIVE_INFINITY] as const;
     group.suspect(step, 'refuse-old-term', what, { indices, isSure: call.entries.length > 0 });
   }
@@ -118,7 +119,7 @@ export function checkFollower(group: GroupModel, step: Step, call: Call): void {
   server.least = entry;
   if (!group.has(server.last, entry)) server.last = entry;
   server.shorter = undefined;
-  server.leastSince = { node, event, what: `acknowledges ${showTip(entry)} to ${group.name(call.message.from)}` };
+  server.leastSince = { node, event, action: { kind: 'acknowledges', entry, leader: group.name(call.message.from) } };
 }
 
 /** Like etcd, a follower may answer a call that begins before its commitIndex with that index, and store nothing. */
@@ -140,15 +141,17 @@ export function checkMatch(group: GroupModel, step: Step, call: Call): boolean {
   // A handler that answers later may have waited for the entries that were missing.
   if (arrival?.event !== step.event || arrival.mayMatch) return true;
   const { last } = server;
-  const has =
-    call.index > last.index
-      ? 'it has never received that entry'
-      : `its entry at index ${call.index} has term ${group.termAt(last.term, call.index)}`;
-  group.suspect(step, 'match-previous', `accepts ${call.name} with ${showPlace(call)}, although ${has}`, {
-    indices: [group.shared(last, call.term).index + 1, Number.POSITIVE_INFINITY],
-    // A heartbeat that nobody draws conclusions from need not be checked.
-    isSure: call.entries.length > 0,
-  });
+  const own = call.index > last.index ? undefined : { index: call.index, term: group.termAt(last.term, call.index) };
+  group.suspect(
+    step,
+    'match-previous',
+    { kind: 'accepts-mismatch', rpc: call.name, place: placeOf(call), own },
+    {
+      indices: [group.shared(last, call.term).index + 1, Number.POSITIVE_INFINITY],
+      // A heartbeat that nobody draws conclusions from need not be checked.
+      isSure: call.entries.length > 0,
+    },
+  );
   return false;
 }
 
@@ -163,11 +166,14 @@ function checkTail(group: GroupModel, step: Step, call: Call): void {
   // A service's value may also be in its snapshot. A command that was submitted again is in the log twice, and `command 1` is a part of `command 12`.
   const all = [...group.leaderships.values()].flatMap(({ marks }) => [...marks.values()]);
   if (all.filter((other) => other.includes(mark)).length > 1) return;
-  const [rule, does] =
-    call.kind === 'snapshot'
-      ? (['discard-for-snapshot', 'installs a snapshot that conflicts with its log'] as const)
-      : (['truncate-all', 'replaces a conflicting entry'] as const);
-  const what = `${does}, but keeps ${showTip(last)} after ${showTip(group.entryAt(call.term, call.lastIndex))}`;
+  const isSnapshot = call.kind === 'snapshot';
+  const rule = isSnapshot ? 'discard-for-snapshot' : 'truncate-all';
+  const what: Action = {
+    kind: 'keeps-tail-after',
+    isSnapshot,
+    kept: last,
+    after: group.entryAt(call.term, call.lastIndex),
+  };
   group.suspect(step, rule, what, { indices: [1, last.index], isSure: !mark.startsWith('x') });
 }
 
@@ -209,15 +215,10 @@ export function blameLoss(group: GroupModel, { node }: Step, end: Tip | undefine
 function blameRestart(group: GroupModel, node: number, isSure: boolean): void {
   const server = group.server(node);
   const { least, leastSince, restartedIn } = server;
-  const what = `restarts without ${showTip(least)}, which it had acknowledged`;
+  const what: Action = { kind: 'forgets-entry', entry: least };
   const basis = leastSince ? [leastSince] : [];
   group.suspect({ node, event: restartedIn }, 'persist', what, { indices: [1, least.index], basis, isSure });
   server.least = EMPTY;
-}
-
-/** Students choose the names of their RPCs. An abbreviation such as `RPC` is read letter by letter. */
-function withArticle(name: string): string {
-  return `${/^([AEIOUaeiou]|[FHLMNRSX][A-Z])/.test(name) ? 'an' : 'a'} ${name}`;
 }
 
 function blameCut(group: GroupModel, node: number, isSure: boolean, mayBeCompaction = false): void {
@@ -228,7 +229,7 @@ function blameCut(group: GroupModel, node: number, isSure: boolean, mayBeCompact
   group.suspect(
     { node, event },
     call.kind === 'snapshot' ? 'keep-after-snapshot' : 'truncate-on-conflict',
-    `removes index ${least.index} from its log because of ${withArticle(call.name)} that ends at index ${call.lastIndex}, although no entry conflicts`,
+    { kind: 'truncates-without-conflict', index: least.index, rpc: call.name, last: call.lastIndex },
     { indices: [call.lastIndex + 1, least.index], basis: leastSince ? [leastSince] : [], isSure, mayBeCompaction },
   );
   server.least = call.lastIndex > 0 ? group.entryAt(least.term, call.lastIndex) : EMPTY;

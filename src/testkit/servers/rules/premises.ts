@@ -57,7 +57,7 @@ function ofVoter(group: GroupModel, { node }: Step, call: Call): Truths {
   const isStale = isBehind(tipOf(call), least);
   return {
     'second-candidate': isSecond,
-    [vote?.candidate === node ? 'candidate-restart' : 'vote-after-restart']: isSecond && restartedIn > vote.deed.event,
+    [vote?.candidate === node ? 'candidate-restart' : 'vote-after-restart']: isSecond && restartedIn > vote.step.event,
     'stale-candidate': isStale,
     'longer-candidate': isStale && call.index > least.index,
   };

@@ -1,0 +1,82 @@
+// What the workers and the coordinator of a MapReduce job do.
+
+import { showTimes } from '../../../base/show-number.ts';
+import type { TaskKind } from '../../../sdk/programs/worker.ts';
+import { type FileChange, showChange } from '../observations/job-output.ts';
+import type { Task } from '../observations/job-state.ts';
+import type { NodeName } from '../observations/kind.ts';
+
+/** A method in the student's source. */
+export type Declaration = { file: string; line: number; name: string; params: readonly string[] };
+
+const ENDS: Readonly<Record<Task['state'], string>> = {
+  running: 'does not finish',
+  lost: 'stops before finishing',
+  finished: 'finishes it',
+};
+
+function although(openTask: string | undefined): string {
+  return openTask === undefined ? '' : `, although ${openTask} has not been reported`;
+}
+
+export const JOB_ACTIONS = {
+  'calls-unknown-method': ({
+    method,
+    error,
+    declared,
+  }: {
+    method: string;
+    error: string;
+    declared: Declaration | undefined;
+  }) =>
+    `calls ${method}, and gets the error ${error}${declared ? `; ${declared.file}:${declared.line} declares ${declared.name}(${declared.params.join(', ')})` : ''}`,
+  'writes-in-place': ({ file }: { file: string }) => `writes ${file} in place`,
+  'replaces-file-of-worker': ({ file, worker, reply }: { file: string; worker: NodeName; reply: string }) =>
+    `replaces ${file}, which ${worker} has written after the reply ${reply}`,
+  'replaces-file-of-task': ({ file, task }: { file: string; task: string }) =>
+    `replaces ${file}, which holds the result of another task, ${task}`,
+  'removes-needed-file': ({ operation }: { operation: string }) =>
+    `${operation}, which another attempt of the task needs`,
+  'writes-file': ({ file }: { file: string }) => `writes ${file}`,
+  'appends-to-earlier-attempt': ({ file }: { file: string }) =>
+    `appends to ${file}, which holds what an earlier attempt has written`,
+  'writes-while-read': ({ file }: { file: string }) =>
+    `writes ${file} in place, and has not finished when the file is read`,
+  'reduces-key-again': ({ times, key }: { times: number; key: string }) =>
+    `calls the reduce function ${showTimes(times)} for ${key} in one task`,
+  'puts-key-elsewhere': ({
+    key,
+    file,
+    task,
+    otherFile,
+  }: {
+    key: string;
+    file: string;
+    task: string;
+    otherFile: string;
+  }) => `puts ${key} into ${file}, but ${task} has put it into ${otherFile}`,
+  'reads-file-of-other-task': ({ file, task }: { file: string; task: string }) =>
+    `reads ${file}, which ${task} has read, too`,
+  'reads-file-twice': ({ file }: { file: string }) => `reads ${file} twice`,
+  'reads-task-twice': ({ file, otherFile, task }: { file: string; otherFile: string; task: string }) =>
+    `reads ${file}, and has read ${otherFile}: both come from ${task}`,
+  'runs-earlier-task': ({ reply, task, field, value }: { reply: string; task: string; field: string; value: string }) =>
+    `is given ${reply}, but reads ${task}, as for ${field} ${value} of its last task`,
+  'dismisses-worker': ({ reply, worker, open }: { reply: string; worker: NodeName; open: string | undefined }) =>
+    `replies ${reply} to ${worker}${although(open)}`,
+  'exits-after-reply': () => 'exits after this reply',
+  'returns-done': ({ method, open }: { method: string; open: string | undefined }) =>
+    `returns true from ${method}()${although(open)}`,
+  exits: ({ open }: { open: string | undefined }) => `exits${although(open)}`,
+  'counts-second-report': ({ task, change }: { task: string; change: string }) =>
+    `gets a second report of ${task}, and changes ${change}`,
+  'published-file': ({ file }: { file: string }) => `published ${file}`,
+  'changed-published-file': ({ file, change }: { file: string; change: FileChange }) => showChange(file, change),
+  'begins-last-attempt': ({ task, name, state }: { task: TaskKind; name: string; state: Task['state'] }) =>
+    `begins the ${task} of '${name}', and ${ENDS[state]}`,
+  'begins-to-reduce': ({ key }: { key: string }) => `begins to reduce '${key}'`,
+  'begins-task': ({ task, name }: { task: TaskKind; name: string }) => `begins the ${task} of '${name}'`,
+  'begins-task-again': ({ task, name }: { task: TaskKind; name: string }) => `begins the ${task} of '${name}' again`,
+  'writes-unfinished-file': ({ file }: { file: string }) => `writes the unfinished ${file}`,
+  'crashes-beside-unfinished-file': ({ file }: { file: string }) => `is about to crash, while ${file} is unfinished`,
+};
