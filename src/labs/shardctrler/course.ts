@@ -18,7 +18,7 @@ import { TEST_MULTI } from './originals/test-multi.ts';
 /** The sections of the course's TestBasic, and then those of its TestMulti. */
 export const tests = new TestList(SHARDCTRLER_COURSE, 'shardctrler');
 
-tests.add('basic-leave-join', 'Basic leave/join (TestBasic)', {
+tests.add('basic-leave-join', 'Basic leave/join', {
   sectionOf: 'TestBasic',
   property: membership,
   minimum: { configs: 4 },
@@ -33,7 +33,7 @@ async function joinAndLeave(admin: Admin): Promise<void> {
   await admin.leave(2);
 }
 
-tests.add('historical-queries', 'Historical queries (TestBasic): old configurations never change', {
+tests.add('historical-queries', 'Historical queries: old configurations never change', {
   sectionOf: 'TestBasic',
   property: immutableHistory,
   minimum: { configs: 5, faults: { crash: 6, restart: 6 } },
@@ -57,7 +57,7 @@ tests.add('historical-queries', 'Historical queries (TestBasic): old configurati
 const FIRST = 503;
 const SECOND = 504;
 
-tests.add('move', 'Move (TestBasic): a moved shard is assigned to the requested group', {
+tests.add('move', 'Move: a moved shard is assigned to the requested group', {
   sectionOf: 'TestBasic',
   property: exactPlacement,
   minimum: { configs: 2 + SHARDS / 2 },
@@ -75,13 +75,13 @@ tests.add('move', 'Move (TestBasic): a moved shard is assigned to the requested 
   },
 });
 
-tests.add('concurrent-leave-join', 'Concurrent leave/join (TestBasic)', {
+tests.add('concurrent-leave-join', 'Concurrent leave/join', {
   sectionOf: 'TestBasic',
   property: membership,
   run: ({ tester }) => tester.play(TEST_BASIC, 'concurrent'),
 });
 
-tests.add('minimal-transfers-after-joins', 'Minimal transfers after joins (TestBasic, or TestMinimalAgain)', {
+tests.add('minimal-transfers-after-joins', 'Minimal transfers after joins', {
   sectionOf: 'TestBasic',
   goNameIn: { 2024: 'TestMinimalAgain' },
   property: minimalTransfer,
@@ -91,7 +91,7 @@ tests.add('minimal-transfers-after-joins', 'Minimal transfers after joins (TestB
   reviews: LATE_GIDS.length + 1,
 });
 
-tests.add('minimal-transfers-after-leaves', 'Minimal transfers after leaves (TestBasic)', {
+tests.add('minimal-transfers-after-leaves', 'Minimal transfers after leaves', {
   sectionOf: 'TestBasic',
   property: minimalTransfer,
   countsMoves: true,
@@ -100,7 +100,7 @@ tests.add('minimal-transfers-after-leaves', 'Minimal transfers after leaves (Tes
   reviews: LATE_GIDS.length,
 });
 
-tests.add('multi-leave-join', 'Multi-group join/leave (TestMulti)', {
+tests.add('multi-leave-join', 'Multi-group join/leave', {
   sectionOf: 'TestMulti',
   property: membership,
   minimum: { configs: 4 },
@@ -113,14 +113,14 @@ tests.add('multi-leave-join', 'Multi-group join/leave (TestMulti)', {
   },
 });
 
-tests.add('concurrent-multi-leave-join', 'Concurrent multi leave/join (TestMulti)', {
+tests.add('concurrent-multi-leave-join', 'Concurrent multi leave/join', {
   sectionOf: 'TestMulti',
   property: membership,
   run: ({ tester }) => tester.play(TEST_MULTI, 'concurrent'),
 });
 
 // As in the course's tester, needless moves do not fail the next two sections. The short runs look for them.
-tests.add('minimal-transfers-after-multijoins', 'Minimal transfers after multijoins (TestMulti)', {
+tests.add('minimal-transfers-after-multijoins', 'Minimal transfers after multijoins', {
   sectionOf: 'TestMulti',
   property: membership,
   run: ({ tester }) => tester.play(TEST_MULTI, 'lateJoin'),
@@ -128,7 +128,7 @@ tests.add('minimal-transfers-after-multijoins', 'Minimal transfers after multijo
   reviews: 2,
 });
 
-tests.add('minimal-transfers-after-multileaves', 'Minimal transfers after multileaves (TestMulti)', {
+tests.add('minimal-transfers-after-multileaves', 'Minimal transfers after multileaves', {
   sectionOf: 'TestMulti',
   property: membership,
   run: ({ tester }) => tester.play(TEST_MULTI, 'lateLeave'),
@@ -137,7 +137,7 @@ tests.add('minimal-transfers-after-multileaves', 'Minimal transfers after multil
 
 const ELECTION_MS = 10_000;
 
-tests.add('same-config-on-servers', 'Check Same config on servers (TestMulti): all replicas return the same one', {
+tests.add('same-config-on-servers', 'Check Same config on servers: all replicas return the same one', {
   sectionOf: 'TestMulti',
   property: replicaAgreement,
   minimum: { configs: 7, faults: { crash: 6, restart: 6 } },
