@@ -29,13 +29,15 @@ export function timeoutSOf(system: GradingSystem, minutes: number): number {
   return Math.max(30 * minutes, 60 * minutes - PLATFORMS[system].marginS);
 }
 
-/** Says when the autograder ends. */
+/** Says when the autograder is cut off. That is a limit, and no measurement. */
 export function describeTimeout(system: GradingSystem, minutes: number): string {
   const { name, minutes: usual } = PLATFORMS[system];
   const limit = `${minutes} ${minutes === 1 ? 'minute' : 'minutes'}`;
+  const stop = (end: string) =>
+    `It is stopped shortly before ${end}, and tests that have not run by then earn nothing.`;
   return minutes === usual
-    ? `It ends within ${name}’s default limit of ${limit}. If you allow more there, export with --timeout MINUTES.`
-    : `It ends within ${limit}: allow at least that much in ${name}.`;
+    ? `${stop(`${name}’s default limit of ${limit}`)} If you allow more there, export with --timeout MINUTES.`
+    : `${stop(`the limit of ${limit}`)} Allow at least that much in ${name}.`;
 }
 
 /**
