@@ -15,6 +15,8 @@ export interface ExcerptSetting {
   isMistakeKnown: boolean;
   /** True to name the file of the first excerpt even if it is that of the place. */
   titlesAll?: boolean;
+  /** True if a title above all excerpts says how certain they are. */
+  isCertaintyTold?: boolean;
 }
 
 /** A row of an excerpt. Without a role, it is something that the excerpt is about, or a title. */
@@ -110,8 +112,8 @@ function tableParagraphs(
 }
 
 /** `raft.go:41, in vote (a guess)` */
-function excerptTitle(excerpt: Omit<Excerpt, 'context'>): string {
-  const doubt = certaintyWords('code', excerpt);
+function excerptTitle(excerpt: Omit<Excerpt, 'context'>, { isCertaintyTold }: ExcerptSetting): string {
+  const doubt = isCertaintyTold ? '' : certaintyWords('code', excerpt);
   return `${excerpt.file}:${excerpt.line}${excerpt.function ? `, in ${excerpt.function}` : ''}${doubt && ` (${doubt})`}`;
 }
 
@@ -167,7 +169,7 @@ function paragraphsOf(
   });
   const blank = isCompact ? paragraph('', LAST_START) : start === 0 ? paragraph('', ORDER.blank) : above('');
   const sentence = lead === undefined || isCompact ? undefined : above(`${lead}:`, blank);
-  const name = paint.dim(excerptTitle(excerpt));
+  const name = paint.dim(excerptTitle(excerpt, setting));
   const needsNoName = isOfHeading && !titlesAll && excerpt.certainty === 'proved';
   const usualTitle = needsNoName ? sentence : above(name, sentence ?? blank, '  ');
   // A table leaves few rows, so the sentence then shares that of the title.

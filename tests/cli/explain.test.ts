@@ -9,23 +9,23 @@ test('labs explain tells two votes in one term, and the line of code that gave t
   expect(exitCode).toBe(1);
   expect(withEditionAsN(stdout).replace(/^(next| {2}or): .* explain/gm, '$1: labs explain')).toMatchInlineSnapshot(`
     "The history of server.votedFor on server 6, in short (✗ the mistake):
+      843.3 ms #46  server 6  votedFor 2 → 3  [raft/request-vote.ts:39]
     ✓ 843.3 ms #46  server 6  votes for candidate 3 in term 2
         923 ms                reconnect server 2, server 5, server 4
       940.6 ms #65  server 6  writes votedFor 3 → 4; saves its state in #65
           raft/request-vote.ts:39: server.votedFor = candidateId;
     ✗ 940.6 ms #65  server 6  also votes for candidate 4 in term 2
-    The code:
-      raft/request-vote.ts:19, in onRequestVote (a guess)
+    The code (a guess):
+      raft/request-vote.ts:19, in onRequestVote
       19 │   const voteGranted =
       20 │     args.term === server.currentTerm && isVoteFree(server, args.candidateId) && isUpToDate(server, args);
          │     ───────── 2, with server.currentTerm = 2, args.candidateId = 4
-      raft/request-vote.ts:38, in grantVote (a guess)
+      raft/request-vote.ts:38, in grantVote
       38 │   if (server.votedFor !== candidateId) {  → yes
          │                           ─────────── 4, with server.votedFor = 3
-      raft/request-vote.ts:27, in isVoteFree (a guess)
+      raft/request-vote.ts:27, in isVoteFree
       27 │   return candidateId >= 0;
     server 6 voted for two candidates in term 2
-      place     unknown: no line of your code is proved wrong
       hint      set votedFor on every vote, including a candidate’s vote for itself; deny other candidates while it is set, and clear it only when currentTerm increases (Figure 2, RequestVote)
     next: labs explain 2A/many-elections@1vN --submission . --at 65
       or: --all, --var NAME, --rpc WORDS, -v, --print FILE:LINE, --html FILE

@@ -47,6 +47,8 @@ interface EventOptions {
   moments: readonly LastMoment[];
   /** Without a proved place, the last moments get their rows before any guess. */
   hasPlace: boolean;
+  /** True if the code below the events is marked as a guess. */
+  isGuessMarked: boolean;
   /** False to show only the last moments. */
   hasSteps: boolean;
 }
@@ -81,7 +83,7 @@ export function eventsOf(
     if (mark === undefined) row.rank = 'rest';
     return [row, { head: '      ', text: quote, paint: 'cyan', rank: rest.quoteRank ?? rest.rank, under: row }];
   });
-  const legend = [...new Set(all.flatMap((row) => legendOf(row, full)))].join(', ');
+  const legend = [...new Set(all.flatMap((row) => legendOf(row, full, options)))].join(', ');
   const titled = (words: string) => `${words}${legend && ` (${legend})`}:`;
   const otherwise = titled(full.failure && !all.some(({ mark }) => mark) ? 'The last moments' : 'In the order of time');
   if (full.history === undefined || !options.hasSteps) return { title: otherwise, rows };
@@ -91,8 +93,9 @@ export function eventsOf(
   return { title, rows, refersTo: { rows: ofHistory, otherwise } };
 }
 
-function legendOf({ mark, moment }: TimedRow, { explanation }: FullExplanation): string | [] {
+function legendOf({ mark, moment }: TimedRow, { explanation }: FullExplanation, options: EventOptions): string | [] {
   const wrong = mark === MARKS.mistake && explanation.keyEvents.find(({ event }) => event === moment);
+  if (wrong && wrong.certainty === 'guess' && options.isGuessMarked) return '✗ the step to read first';
   return wrong ? `✗ ${certaintyWords('step', wrong)}` : mark === MARKS.origin ? '? a possible cause' : [];
 }
 

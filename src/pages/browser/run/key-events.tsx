@@ -1,7 +1,6 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { summarise } from '../../../failures/explain/summarise.ts';
 import type { KeyEvent } from '../../../failures/obligations/obligation.ts';
-import { NO_PLACE } from '../../../report/place-text.ts';
 import { certaintyWords } from '../../../testkit/lab-test/certainty.ts';
 import { showScenarioLine } from '../../../testkit/lab-test/user-scenario.ts';
 import { CardFigure } from './card-figure.tsx';
@@ -16,7 +15,7 @@ const LONG_CHARS = 100;
 
 /** The head of the page: the sentence that says what went wrong, and the steps that prove it. */
 export function KeyEvents({ page }: { page: PageState }) {
-  const { token, title, failure, answer, hint, place, isExamined } = page.data;
+  const { token, title, failure, answer, hint, place } = page.data;
   const { keyEvents } = page.explanation;
   if (failure === null) return <Passed page={page} />;
   return (
@@ -56,10 +55,9 @@ export function KeyEvents({ page }: { page: PageState }) {
           <Card key={position} page={page} keyEvent={keyEvent} position={position} />
         ))}
       </ol>
-      {!isExamined && place === undefined ? null : (
+      {place === undefined ? null : (
         <p class="fact proved">
-          <span class="faint">Place</span>{' '}
-          {place === undefined ? <span>{NO_PLACE}</span> : <PlacedLine {...place} data={page.data} />}
+          <span class="faint">Place</span> <PlacedLine {...place} data={page.data} />
         </p>
       )}
       {hint ? (
