@@ -11,12 +11,13 @@ import { referencePath } from '../../base/reference-path.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import { suggest } from '../../base/suggest.ts';
 import { CONFIG_NAME } from '../../config/config-name.ts';
-import { findTest } from '../../config/names.ts';
-import { tokenOf } from '../../execution/token.ts';
-import { COURSES, findCourse } from '../../labs/courses/registry.ts';
+import { COURSES } from '../../labs/courses/registry.ts';
+import type { Language } from '../../sdk/lab.ts';
 import { bugsOf, type LabBug } from '../../selfcheck/planted-bug.ts';
 import { writePatched } from '../../submission/source-patch.ts';
 import { runExplain } from '../explain/run-explain.ts';
+import { addGoDeclarations } from '../init/add-go-module.ts';
+import { addLabTypes } from '../init/workspace-files.ts';
 import { labsCommand } from '../labs-command.ts';
 import { openBrowser } from '../open-browser.ts';
 import { checkOutput } from '../output-file.ts';
@@ -24,33 +25,47 @@ import { checkOutput } from '../output-file.ts';
 /** A correct program, a bug for it, and the test that finds the bug. */
 interface Demo {
   folder: string;
-  course: string;
+  /** The keys of the program's config that name its tests. */
+  config: { course: string } | { title: string; labs: string[] };
   bug: Pick<LabBug, 'bug' | 'patches' | 'scenario'>;
+  /** Adds the tests to the folder of the config, and the declarations of their types to that of the program. */
+  complete?(folders: Folders): void;
 }
 
-/** The program is the solution of no lab, so students may see it. */
-const STALE_READ: Demo = {
-  folder: packagePath('templates', 'demo'),
-  course: 'maelstrom',
-  bug: {
-    bug: 'We plant a bug in a primary/backup store: backups answer reads themselves.',
-    patches: [
-      { file: 'lin-kv.ts', find: 'if (self === primary)', replace: "if (self === primary || request.type === 'read')" },
-    ],
-    scenario: 'maelstrom/lin-kv',
+interface Folders {
+  home: string;
+  submission: string;
+}
+
+const AUCTION_PATCHES = {
+  typescript: {
+    file: 'auction.ts',
+    find: "return call(primary, 'GetHighest', {});",
+    replace: 'return { amount: copy };',
+  },
+  go: {
+    file: 'auction/auction.go',
+    find: 'reply.Amount = call(b.primary, "Primary.GetHighest", 0)',
+    replace: 'reply.Amount = b.localCopy()',
   },
 };
 
-const STALE_READ_IN_GO: Demo = {
-  ...STALE_READ,
-  folder: packagePath('templates', 'demo-go'),
-  bug: {
-    ...STALE_READ.bug,
-    patches: [
-      { file: 'store.go', find: 'if self == primary', replace: 'if self == primary || request.Type == "read"' },
-    ],
-  },
-};
+/** A stale read in a lab of its own. The program is the solution of no course's lab, so students may see it. */
+function auction(language: Language): Demo {
+  return {
+    folder: packagePath('templates', 'demo', language),
+    config: { title: 'the demo', labs: ['auction'] },
+    bug: {
+      bug: 'In this auction, clerks (clients) send bids to a primary, which copies them to a backup. We plant a bug: the backup answers from its own copy.',
+      patches: [AUCTION_PATCHES[language]],
+      scenario: 'auction/late-copy',
+    },
+    complete({ home, submission }) {
+      cpSync(packagePath('templates', 'demo', 'lab.ts'), join(home, 'auction', 'lab.ts'));
+      (language === 'go' ? addGoDeclarations : addLabTypes)(submission);
+    },
+  };
+}
 
 /** The options as commander delivers them. */
 export interface DemoOptions {
@@ -72,16 +87,15 @@ export async function runDemo(id: string | undefined, { html, open, exercise, go
       hint: `leave out --go or '${id}'`,
     });
   }
-  const staleRead = go ? STALE_READ_IN_GO : STALE_READ;
-  const demo = id === undefined ? staleRead : await findBug(id);
+  const demo = id === undefined ? auction(go ? 'go' : 'typescript') : await findBug(id);
   if (exercise !== undefined) return writeExercise(demo, exercise);
   checkOutput(html);
-  const { bug, course } = demo;
+  const { bug } = demo;
   // The copy stays, so that the commands on the page work afterwards.
-  const submission = mkdtempSync(join(tmpdir(), 'labs-demo-'));
-  plant(demo, submission);
-  const test = findTest(findCourse(course), bug.scenario);
-  const token = tokenOf({ test: { ...test, id: bug.scenario }, seed: 1 });
+  const home = mkdtempSync(join(tmpdir(), 'labs-demo-'));
+  // A lab counts only if it does not lie among the files of a submission that is named from another folder.
+  const submission = join(home, 'code');
+  plant(demo, { home, submission });
   const head = [
     chalk.bold(bug.bug),
     ...bug.patches.flatMap(({ file, find, replace }) => [
@@ -95,8 +109,8 @@ export async function runDemo(id: string | undefined, { html, open, exercise, go
   console.log(head.join('\n'));
   const last = plantedLine(demo);
   // The config and the scenarios in the user's folder are not about this program.
-  const code = { cwd: submission, submission, course, scenarios: false } as const;
-  const status = await runExplain(token, { ...code, html, head: [...head, last] });
+  const code = { cwd: submission, submission, config: join(home, CONFIG_NAME) };
+  const status = await runExplain(bug.scenario, { ...code, html, head: [...head, last] });
   if (status === EXIT.passed) return EXIT.harness;
   console.log(chalk.bold(last));
   if (open && process.stdout.isTTY) await openBrowser(pathToFileURL(html).href);
@@ -109,7 +123,7 @@ async function findBug(id: string): Promise<Demo> {
   for (const course of COURSES.toReversed()) {
     const bugs = (await bugsOf(course)).filter(({ control }) => control === undefined);
     const bug = bugs.find((candidate) => candidate.id === id);
-    if (bug !== undefined) return { folder: referencePath('labs'), bug, course: course.id };
+    if (bug !== undefined) return { folder: referencePath('labs'), bug, config: { course: course.id } };
     ids.push(...bugs.map((candidate) => candidate.id));
   }
   throw new LabsError('unknown-bug', `there is no planted bug '${id}'`, { hint: suggest(id, [...new Set(ids)]) });
@@ -118,17 +132,18 @@ async function findBug(id: string): Promise<Demo> {
 /** Writes the broken program for the user to debug, and does not reveal the bug. */
 function writeExercise(demo: Demo, folder: string): number {
   makeEmptyFolder(folder);
-  plant(demo, folder);
-  writeFileSync(join(folder, CONFIG_NAME), `${JSON.stringify({ version: 1, course: demo.course }, null, 2)}\n`);
+  plant(demo, { home: folder, submission: folder });
   console.log(`Wrote a program with one bug to ${folder}. Find it:\n`);
   console.log(`  cd ${shellWord(folder)}\n  ${labsCommand(folder)} test ${demo.bug.scenario}`);
   return EXIT.passed;
 }
 
 /** Copies the correct program into a folder, and puts the bug into the copy. */
-function plant({ folder: original, bug: { patches } }: Demo, folder: string): void {
-  cpSync(original, folder, { recursive: true });
-  writePatched(folder, patches);
+function plant({ folder, config, bug, complete }: Demo, folders: Folders): void {
+  cpSync(folder, folders.submission, { recursive: true });
+  complete?.(folders);
+  writeFileSync(join(folders.home, CONFIG_NAME), `${JSON.stringify({ version: 1, ...config }, null, 2)}\n`);
+  writePatched(folders.submission, bug.patches);
 }
 
 /** The first line that the bug changes, for comparison with the lines that the explanation quotes. */

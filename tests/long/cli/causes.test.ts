@@ -94,7 +94,7 @@ test('the report says what an edit has fixed and broken, and a passing part is s
 });
 
 test('a passing part of Gossip Glomers takes at most 12 lines', async () => {
-  const demo = ['--course', 'maelstrom', '--submission', packagePath('templates', 'demo')];
+  const demo = ['--course', 'maelstrom', '--submission', packagePath('tests', 'fixtures', 'lin-kv')];
   const { text } = await report(folderWith({}), 'maelstrom/lin-kv', ...demo);
   expect(text).toMatch(/ passed, 0 failed/);
   expect(text.split('\n').length).toBeLessThanOrEqual(12);

@@ -1,24 +1,49 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { packagePath } from '../../../src/base/package-path.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith } from '../../cli/labs.ts';
 
-test('labs demo plants a bug in a program that passes, and the explanation names the planted line', async () => {
+test('labs demo tells a stale read in plain words, and the explanation names the planted line', async () => {
   const cwd = folderWith({});
-  const original = ['--course', 'maelstrom', '--submission', packagePath('templates', 'demo')];
-  expect((await labs(['test', 'maelstrom/lin-kv', ...original], { cwd })).exitCode).toBe(0);
   const { exitCode, stdout, stderr } = await labs(['demo'], { cwd });
   expect(exitCode, stderr).toBe(0);
-  expect(stdout).toMatch(/the test maelstrom\/lin-kv, .*\n(.*\n)*.*are not linearizable/);
-  expect(stdout).toMatch(/✓ .* write .*\n(.*\n)*✗ .* answers read .*\n(.*\n)* {2}\d+ │ +if .*request\.type === 'read'/);
-  const [, guessed] = /The code:\n {2}(lin-kv\.ts:\d+)/.exec(stdout);
-  expect(stdout.trimEnd().split('\n').at(-1)).toBe(
-    `planted at ${guessed}: if (self === primary || request.type === 'read')`,
-  );
-  expect(stdout).not.toContain('unknown');
-  expect(readFileSync(join(cwd, 'labs-demo.html'), 'utf8')).toContain('are not linearizable');
+  expect(stdout).toMatchInlineSnapshot(`
+    "In this auction, clerks (clients) send bids to a primary, which copies them to a backup. We plant a bug: the backup answers from its own copy.
+      auction.ts
+      - return call(primary, 'GetHighest', {});
+      + return { amount: copy };
+    labs runs the test auction/late-copy, and explains why it fails:
+
+    The operations before the wrong result:
+      #5    0 ms clerk 0  calls bid(10), which returns in #8
+      #9  103 ms faults   hold Copy messages
+      #10 103 ms clerk 0  calls bid(20), which returns in #12
+      #13 106 ms clerk 1  calls highestBid()
+      #14 108 ms backup   answers the highestBid of clerk 1
+      #15 109 ms clerk 1  gets the wrong result 10 from highestBid()
+    auction.ts:40, in GetHighest (a guess): backup answers the highestBid of clerk 1
+      39 │ GetHighest() {
+      40 │   return { amount: copy };
+         │                    ──── 10
+    highestBid() returned the wrong result
+      expected  20
+      actual    clerk 1 called highestBid(), which returned 10
+
+    The whole run is in labs-demo.html: open it in a browser.
+    planted at auction.ts:40: return { amount: copy };
+    "
+  `);
+  expect(readFileSync(join(cwd, 'labs-demo.html'), 'utf8')).toContain('returned the wrong result');
+});
+
+test('the exercise fails its test, and passes all tests without the planted line', async () => {
+  const cwd = folderWith({});
+  await labs(['demo', '--exercise', '.'], { cwd });
+  expect((await labs(['test', 'auction/late-copy'], { cwd })).exitCode).toBe(1);
+  const path = join(cwd, 'auction.ts');
+  writeFileSync(path, readFileSync(path, 'utf8').replace('{ amount: copy }', "call(primary, 'GetHighest', {})"));
+  expect((await labs(['test'], { cwd })).stdout).toMatch(/^3 passed, 0 failed /m);
 });
 
 test('labs demo plants a bug in the reference, finds it, explains it, and writes the page', async () => {

@@ -54,7 +54,7 @@ describe.skipIf(!HAS_TERMINAL)('in a terminal', () => {
     const lines = await inTerminal('labs demo --no-open', { rows: 24, cwd: folderWith({}) }).screen();
     expect(lines.length).toBeLessThanOrEqual(24);
     expect(lines.filter(({ length }) => length > 80)).toEqual([]);
-    expect(lines.join('\n')).toMatch(/^ {2}\+ if .*^✓ [^\n]*write.*^✗ [^\n]*read.*lin-kv\.ts:\d+.*labs-demo\.html/ms);
+    expect(lines.join('\n')).toMatch(/^ {2}\+ return .*bid\(20\).*wrong result 10.*auction\.ts:\d+.*labs-demo\.html/ms);
   });
 
   test('no spinner runs while a log is printed', async () => {

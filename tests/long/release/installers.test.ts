@@ -26,7 +26,7 @@ it.each(['pnpm@10', 'yarn@1', 'bun@1'])('installs with %s', (release) => {
   const path = [tools, project].map((folder) => join(folder, 'node_modules', '.bin')).join(':');
   const inProject = (line: string) => succeed(line, project, `${path}:${process.env.PATH}`);
   inProject(`${release.replace(/@.*/, '')} add ${join(home, ARCHIVE)}`);
-  expect(inProject(documented('labs demo'))).toMatch(/^✗ .*^ {2}lin-kv\.ts:\d+.*│ +if /ms);
+  expect(inProject(documented('labs demo'))).toMatch(/wrong result 10.*^auction\.ts:\d+.*│ +return /ms);
   expect(inProject('labs lecture 21/try-catch')).toContain('the other two are paid');
 });
 
@@ -38,7 +38,7 @@ it('the last commit installs from a git address as the manual says, without a wa
   expect(existsSync(join(installed, 'reference', 'labs'))).toBe(false);
   expect(JSON.parse(readFileSync(join(installed, 'package.json'), 'utf8')).scripts).not.toHaveProperty('prepare');
   expect(type('labs test -run Initial', join(home, 'my-labs'))).toMatch(NO_LEADER);
-  expect(succeed(documented('labs demo'))).toMatch(/^✗ .*^ {2}lin-kv\.ts:\d+.*│ +if /ms);
+  expect(succeed(documented('labs demo'))).toMatch(/wrong result 10.*^auction\.ts:\d+.*│ +return /ms);
   expect(succeed('labs lecture 10/dirty-read')).toContain('the tail says old');
   if (hasSandbox) expect(succeed(documented('labs grade').replace(/#.*/, '--out from-git'))).toContain('student');
 });

@@ -15,6 +15,8 @@ export function miscountedItem(
   earlier: readonly Call[],
   skipped: number,
 ): { miscount: Miscount; write: Call } | undefined {
+  // A number may be wrong, but it neither lacks nor repeats another one.
+  if (typeof JSON.parse(result) === 'number') return undefined;
   const countIn = (json: string) => counterFor(JSON.parse(json));
   const inResult = countIn(result);
   const inAllowed = allowed.map(countIn);

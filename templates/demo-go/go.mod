@@ -1,3 +1,0 @@
-module practice
-
-go 1.27
