@@ -6,6 +6,7 @@ import type { Course } from '../labs/courses/course.ts';
 import { noteYear } from '../plan/note-year.ts';
 import type { CodeOptions } from '../plan/options.ts';
 import { openWorkspace, type Workspace } from '../plan/workspace.ts';
+import { partOf } from '../testkit/lab-test/lab-test.ts';
 import { type Presets, presetThatCounts } from '../testkit/lab-test/policy.ts';
 import { type LastRun, readLastRun } from './last-run.ts';
 
@@ -78,6 +79,11 @@ function causeOf(last: LastRun | undefined, { tests: [test] }: Course, number = 
     );
   const { length } = last.causes;
   const command = `the last \`labs ${last.command}\``;
+  if (length === 0 && last.notBegun !== undefined)
+    throw noRun(
+      `${command} has no failure to show: it ran no test of ${partOf(last.notBegun)}, which is not begun`,
+      `write some code first, or name a test to run it anyway, such as ${last.notBegun}`,
+    );
   if (length === 0) throw noRun(`${command} had no error and no warning`, other);
   const hint = length === 1 ? 'it has only number 1' : `expected a number from 1 to ${length}`;
   throw noRun(`${command} has no error or warning with the number ${number}`, hint);

@@ -35,6 +35,8 @@ const lastRunSchema = z.object({
       realClock: z.object({ test: z.string(), reason: z.string() }).optional(),
     }),
   ),
+  /** The first test that did not run because its lab is not begun. */
+  notBegun: z.string().optional(),
   /** Test id → its first failing run, or null if it has passed. Earlier commands with the same options count, too. */
   tests: z.record(z.string(), z.object({ token: z.string(), seed: z.number() }).nullable()),
 });
@@ -87,7 +89,11 @@ export function noteLastRun(
     ...(failure === run.courseFailure && !isSameHang(run) && { suite: 'course' }),
     ...(severity === 'warning' && { finding: failure.key, reason: failure.reason }),
   }));
-  writeCached(nameFor(folder), JSON.stringify({ command, options, causes, tests: Object.fromEntries(tests) }));
+  const notBegun = runs.find(({ skipReason }) => skipReason === 'not-begun')?.id;
+  writeCached(
+    nameFor(folder),
+    JSON.stringify({ command, options, causes, notBegun, tests: Object.fromEntries(tests) }),
+  );
   return changes;
 }
 

@@ -24,6 +24,8 @@ export function notBegunNote({ id }: LabTest, lab: LabEntry, start: string): str
 function startText(stub: Stub): string {
   const file = shownPath(stub.path);
   if (stub.unused !== undefined) return `start with ${stub.unused}, which ${file} does not use yet`;
+  if (stub.reexported !== undefined)
+    return `start with the stubs that ${file} exports, in ${stub.reexported.join(', ')}`;
   return stub.function === undefined
     ? `start in ${file}, which is still the stub`
     : `start with ${stub.function.name}, which is still empty (${file}:${stub.function.line})`;

@@ -8,6 +8,7 @@ import { failsWithHolds, type JudgedTest, judge } from './judgement.ts';
 import { markOf, markText } from './mark.ts';
 import type { Terminal } from './test-line.ts';
 import { testName } from './test-name.ts';
+import { countVerdicts } from './test-outcome.ts';
 import { VERDICT_MARKS, type VerdictLine } from './verdict-lines.ts';
 
 /** A command that the report recommends. */
@@ -21,12 +22,16 @@ export function lacksScore(parts: readonly PartReport[]): boolean {
   return parts.every(({ tests }) => tests.every(({ points }) => points === 0));
 }
 
-/** The last line of a report for people. Scripts read it from a pipe, so its form never changes there, and a bonus has a line above it. */
+/** The last line of a report for people. Scripts read it from a pipe, so the points keep their form there, and a bonus has a line above it. */
 export function tallyLine(document: ReportDocument, paint: ChalkInstance, terminal?: Terminal): string {
-  const { passed, failed, skipped } = judge(document).tally;
+  const { passed, failed, undecided, skipped } = countVerdicts(judge(document).tests);
   const { earned, points } = document.summary;
-  const sums = `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`;
-  const counts = (failed > 0 ? paint.red : skipped > 0 ? paint.yellow : paint.green)(sums);
+  const open = [
+    ...(undecided > 0 ? [`${undecided} without a verdict`] : []),
+    ...(skipped > 0 ? [`${skipped} skipped`] : []),
+  ];
+  const sums = [`${passed} passed`, `${failed} failed`, ...open].join(', ');
+  const counts = (failed > 0 ? paint.red : open.length > 0 ? paint.yellow : paint.green)(sums);
   if (terminal !== undefined && lacksScore(document.parts)) return counts;
   const mark = markOf(document.parts);
   if (terminal !== undefined) return `${counts}   ${markText(mark, showNumber)}`;

@@ -1,4 +1,5 @@
 import type { ReportDocument } from './document.ts';
+import type { StubbedLab } from './stubs.ts';
 
 /**
  * Facts that a report needs besides the results. They are read once, at the edge of the program, so that the same
@@ -8,8 +9,7 @@ export interface ReportFacts {
   course: string;
   /** True for code in Go. */
   isGo?: boolean;
-  /** The ids of the tests whose lab is still the stub. */
-  stubs?: readonly string[];
+  stubs?: readonly StubbedLab[];
   labsVersion: string;
   /** Unix time, ms. */
   startedAtMs: number;

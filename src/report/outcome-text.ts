@@ -41,7 +41,7 @@ export function outcomeText(test: TestOutcome): string {
 export function markedText(test: TestOutcome, { stubs }: ReportFacts): string {
   const { shown, verdict, passed, runs, asides } = test;
   if (shown.failure === null || verdict === 'passed') return outcomeLine(test);
-  const isStub = verdict === 'failed' && stubs?.includes(test.id);
+  const isStub = verdict === 'failed' && stubs?.some(({ ids }) => ids.includes(test.id));
   const { headline, facts } = isStub ? STUB : accountOf(shown, shown.failure);
   return accountText({
     headline: `${test.id} (${costText([test])}): ${headline}`,

@@ -28,6 +28,7 @@ import type { ReportFacts } from '../../report/format.ts';
 import { closingText, partHeading } from '../../report/formats/list.ts';
 import { judge } from '../../report/judgement.ts';
 import { MAX_TEXT_CHARS, presentable } from '../../report/presentable.ts';
+import { type StubbedLab, splitStubs } from '../../report/stubs.ts';
 import { VERDICT_MARKS } from '../../report/verdict-lines.ts';
 import { distrustWorkingDirectory } from '../../submission/go/toolchain.ts';
 import { isHidden, partOf } from '../../testkit/lab-test/lab-test.ts';
@@ -92,7 +93,7 @@ export async function runCi(parts: readonly string[], typed: CiOptions): Promise
   const folder = folderBelow(
     options.submission === undefined ? (found?.folder ?? home) : (given ?? plan.workspace).submission.folder,
   );
-  const stubs = stubsOf(plan).flatMap(({ ids }) => ids);
+  const stubs = stubsOf(plan);
   const factsNow = () => ({
     ...reportFacts(startedAtMs, plan.workspace, reports),
     stubs,
@@ -223,10 +224,7 @@ function jobLog({ document: exact, required }: Outcome, plan: Plan): string {
     ...asideLines(isList ? runs.filter(leftOutIn) : runs),
     ...untestedGoNote(plan.workspace.submission.goVersion, runsOf(plan)),
   ];
-  // A stub that may hide the solution has no verdicts, and its error says why.
-  const judged = new Set(runs.filter(({ status }) => status !== 'inconclusive').map(({ id }) => id));
-  const stubs = isList ? [] : stubsOf(plan).filter(({ ids }) => ids.some((id) => judged.has(id)));
-  const begun = keepTests(document, (id) => !stubs.some(({ ids }) => ids.includes(id)));
+  const { begun, stubs } = splitStubs(document, isList ? [] : stubsOf(plan));
   const comparison = [
     ...baseSections(begun).map(({ title, lines }) => [chalk.bold(`${title}:`), ...lines].join('\n  ')),
     ...(document.unjudged ?? []),
@@ -245,8 +243,8 @@ function jobLog({ document: exact, required }: Outcome, plan: Plan): string {
     .join('\n\n');
 }
 
-/** The labs that are not begun. Their failures would only say so at length. */
-function stubsOf({ tests, workspace, settings }: Plan): { ids: string[]; note: string }[] {
+/** The labs that are not begun. */
+function stubsOf({ tests, workspace, settings }: Plan): StubbedLab[] {
   if (settings.code.with !== undefined) return [];
   return [...groupBy(tests, ({ test }) => test.lab ?? test.entry)].flatMap(([lab, own]) => {
     const start = whereToStart(lab, workspace.submission);
@@ -270,7 +268,6 @@ function partLine(part: PartReport, required: CiResult['required']): string {
   const { tests, tally } = judge({ parts: [part] });
   const { exitCode } = judge({ parts: [{ tests: part.tests.filter(({ id }) => required.has(id)) }] });
   const mark = exitCode === 0 ? chalk.green(VERDICT_MARKS.passed) : chalk.red(VERDICT_MARKS.failed);
-  // Programs read the tally, which has no place for these but "failed".
   const open = tests.filter(({ verdict }) => verdict === 'undecided').length;
   const rest = open === 0 ? '' : `; ${open} could not be judged`;
   return `${mark} ${partHeading(part, chalk)}: ${tally.passed} of ${tests.length} tests pass${rest}`;

@@ -27,6 +27,15 @@ export function isStub(path: string, { name, stubs }: Lab): boolean {
   return isSame(path, main) && scripts.every(([way, digest]) => isSame(join(dirname(path), way), digest));
 }
 
+const REEXPORT = /export\s*(?:\{[^}]*\}|\*)\s*from\s*['"](?:\.\/)?([^'"]+)['"];?/g;
+
+/** The files whose exports a module passes on; empty if it has any code of its own. */
+export function reexportedBy(path: string): string[] {
+  const code = codeIn(path) ?? '';
+  if (code.replaceAll(REEXPORT, '').trim() !== '') return [];
+  return [...new Set([...code.matchAll(REEXPORT)].flatMap(([, file]) => file ?? []))];
+}
+
 /** Comments and formatting do not count. Empty for a file that cannot be a stub. */
 export function stubDigest(path: string): string {
   const code = codeIn(path);

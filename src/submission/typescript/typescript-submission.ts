@@ -19,7 +19,7 @@ import { BundleSourceMap } from './bundle-source-map.ts';
 import { bundlerPath } from './bundler-path.ts';
 import { foldersAbove } from './folders-above.ts';
 import { hiddenSourceNotes } from './hidden-sources.ts';
-import { conventionalModule, isStub, usualPlaces } from './locate.ts';
+import { conventionalModule, isStub, reexportedBy, usualPlaces } from './locate.ts';
 import { modulePlaces } from './module-places.ts';
 import { OUR_PACKAGES } from './npm-packages.ts';
 import { readTsconfig } from './tsconfig.ts';
@@ -129,7 +129,9 @@ export class TypeScriptSubmission implements Submission {
     const { entries: given = {}, isHandedIn } = this.#places;
     const { folder, entries } = isHandedIn ? modulePlaces(this.folder, given) : { folder: this.folder, entries: given };
     const path = entries[name] === undefined ? conventionalModule(folder, name, stubs) : undefined;
-    return path !== undefined && isStub(path, { name, stubs }) ? { path } : undefined;
+    if (path === undefined || !isStub(path, { name, stubs })) return undefined;
+    const reexported = reexportedBy(path);
+    return { path, ...(reexported.length > 0 && { reexported }) };
   }
 
   partStubOf({ name, entry }: { name: string; entry: LabEntry }): Stub | undefined {

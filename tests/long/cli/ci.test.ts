@@ -131,9 +131,9 @@ describe('labs ci', () => {
       0 passed, 21 failed   0 of 21 points   N s
       exit 1"
     `);
-    expect(readFileSync(join(cwd, 'labs-report', 'summary.md'), 'utf8')).toContain(
-      'also failing: 4A/move, 4A/concurrent-leave-join',
-    );
+    const summary = readFileSync(join(cwd, 'labs-report', 'summary.md'), 'utf8');
+    expect(summary).toMatch(/<td>✗ not begun<\/td><td>0 of 21<.*<p>Lab 4A \(shardctrler\) is not begun: /s);
+    expect(summary).not.toMatch(/What to fix|has passed/);
   });
 
   it('passes with exit 0, and prints nothing but the report for a program', async () => {

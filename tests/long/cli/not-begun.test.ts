@@ -54,6 +54,21 @@ test.skipIf(!hasGo())('a store in Go has not begun 3B while it has no code for s
   expect(skippedParts(folder)).toBe('3B');
 });
 
+test('after labs test on a stub, labs explain says that the lab is not begun', async () => {
+  const cwd = folderWith({});
+  await labs(['init', '.'], { cwd });
+  await labs(['test', '2A'], { cwd });
+  const { stderr, exitCode } = await labs(['explain'], { cwd });
+  expect([exitCode, stderr]).toEqual([2, expect.stringContaining('it ran no test of 2A, which is not begun')]);
+});
+
+test('a stub that only exports other files names these', async () => {
+  const cwd = folderWith({});
+  await labs(['init', '.', '--example-lab'], { cwd });
+  const { stdout } = await labs(['test', 'views', '--submission', 'pb/stubs'], { cwd });
+  expect(stdout).toMatch(/start with the stubs that \S*pb\.ts exports, in clerk\.ts, server\.ts, view-service\.ts/);
+});
+
 test('a bare labs test says where to go on', async () => {
   const cwd = folderWith({ 'raft.ts': ELECTIONS });
   const { stdout } = await labs(['test', '--seeds', '1', '--suite', 'course', '--jobs', '1'], { cwd });

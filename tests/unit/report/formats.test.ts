@@ -161,6 +161,8 @@ it('markdown', () => {
 
     </details>
 
+    ### Tests without a verdict, which are not failures
+
     <details><summary>⚠️ note: the harness is at fault: out of cheese (1 test could not be judged)</summary>
 
     <pre>  expected  one vote

@@ -152,7 +152,9 @@ checkProperty(
       const json = reportSchema.parse(JSON.parse(JSON.stringify(document)));
       const { tally, exitCode } = judge(json);
       expect(tallyFrom(lines)).toEqual(tally);
-      expect(text.render(document)).toContain(`\n${tally.passed} passed, ${tally.failed} failed`);
+      const undecided = judge(document).tests.filter(({ verdict }) => verdict === 'undecided').length;
+      const open = undecided === 0 ? '' : `, ${undecided} without a verdict`;
+      expect(text.render(document)).toContain(`\n${tally.passed} passed, ${tally.failed - undecided} failed${open}`);
       for (const report of [text.render(document), markdown.render(document, { course: '' })])
         for (const line of lines) expect(report).toContain(`${VERDICT_MARKS[line.state]} ${line.text}`);
       const { handout, course } = json.summary.verdicts;

@@ -134,7 +134,7 @@ test.each([
 });
 
 test('an autograder calls a stub a stub', () => {
-  const facts = { ...FACTS, stubs: [FIRST.id] };
+  const facts = { ...FACTS, stubs: [{ ids: [FIRST.id], note: '' }] };
   const { tests } = JSON.parse(renderReport(findFormat('gradescope'), gradeOf({ fate: fails }).report, facts));
   expect(tests.map(({ output }) => output.split('\n')[0])).toEqual([
     '2A/initial-election (costs 2 points): the code is still the stub',
