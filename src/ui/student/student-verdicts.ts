@@ -110,7 +110,8 @@ function viewOf(cause: Cause, editor: string): CauseView {
       place: `${basename(file)}:${line}`,
       link: `${editorLink(editor, resolve(file))}:${line}`,
     })),
-    rows: causeRows(cause),
+    // An excerpt may begin with the wrong step.
+    rows: causeRows(cause).filter(([name, text]) => name !== 'step' || !excerpts.some(({ lead }) => lead === text)),
     reach: reachOf(cause),
     plannedRun: {
       test: cause.run.id,
