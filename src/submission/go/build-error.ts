@@ -17,11 +17,6 @@ const LINES_MAX = 12;
 
 /** Advice on errors that the same code may not have with `go build`. */
 const HINTS: readonly (readonly [RegExp, string])[] = [
-  // We adapt the imports of a handout without a module, but only in the files that parse.
-  [
-    /relative import paths are not supported|package lab(rpc|gob) is not in (std|GOROOT)/,
-    'labs accepts such imports unless the file has a syntax error; run `gofmt -e -l` on the file to find that error',
-  ],
   [
     /\bCall\b|labrpc|labgob|tester\./,
     'labrpc, labgob and the tester’s files are replaced by the originals, as in the course’s own grading: your changes to them do not count. If your handout is newer than labs, or from another course, `labs go test` runs it as it is',

@@ -1,5 +1,14 @@
 import { execFileSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  cpSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -106,6 +115,18 @@ describe.skipIf(!hasGo())('the Go reference', () => {
         .replace(/kvsrv\.MakeClerk\(clnt, (.*GRP0), 0\)\)/, 'kvraft.MakeClerk(clnt, []string{$1, 0), $1, 1), $1, 2)})'),
     );
     expect(await run5A()).toBe('passed');
+  });
+
+  test('has its syntax error reported as such in a layout without a module', async () => {
+    const src = join(copyOfReference(), 'src');
+    rmSync(join(src, 'go.mod'));
+    for (const file of readdirSync(src, { recursive: true, encoding: 'utf8' })) {
+      const path = join(src, file);
+      if (file.endsWith('.go')) writeFileSync(path, readFileSync(path, 'utf8').replace(/"6\.824\/(\w+)"/g, '"../$1"'));
+    }
+    appendFileSync(join(src, 'raft', 'raft.go'), 'func broken( {\n');
+    const { stderr } = await labs(['test', '2A', '--course', '2022'], { cwd: src });
+    expect(stderr).toMatch(/raft\.go:\d+:\d+: syntax error/);
   });
 
   test('is tested in the layout of 2020, too: no module, masters, and snapshots that are the service’s own business', async () => {
