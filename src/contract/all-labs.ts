@@ -28,6 +28,13 @@ export const noUncaughtError: Rule = ALL_LABS.rule('no-uncaught-error', {
   instructions: ['README.md#rules-for-all-labs', 'An uncaught exception or an unhandled rejection fails the test'],
 });
 
+export const validAnswers: Rule = ALL_LABS.rule('valid-answers', {
+  narrows: noUncaughtError,
+  kind: 'safety',
+  sentence: 'a method that the test calls returns a value of the form that the lab prescribes',
+  instructions: ['README.md#rules-for-all-labs', 'export what its stub does'],
+});
+
 export const processStays: Rule = ALL_LABS.rule('no-exit', {
   kind: 'safety',
   sentence: 'a server’s code does not end its process',

@@ -215,7 +215,8 @@ describe('a submission that misbehaves while it runs fails its test, with the re
 
   it('reports a negative term', async () => {
     const source = raftModule(`return { ...${IDLE_RAFT}, getState: () => ({ term: -1, isLeader: false }) };`);
-    const { failure } = await failingRaft(source);
+    const { status, failure } = await failingRaft(source);
+    expect([status, failure.rule]).toEqual(['failed', 'all.valid-answers']);
     expect(failure.message).toBe('server 0 gave an invalid answer: getState() returned the negative term -1');
   });
 

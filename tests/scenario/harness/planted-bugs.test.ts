@@ -131,7 +131,7 @@ const BUGS: readonly PlantedBug[] = [
       to: 'return undefined as never;',
     },
     at: 'raft/log/basic-agree',
-    property: 'no uncaught error',
+    property: 'valid answers',
     message: 'server 2 gave an invalid answer: start() returned null, not { index, term, isLeader }',
   },
 ];

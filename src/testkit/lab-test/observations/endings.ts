@@ -48,7 +48,7 @@ const ENDINGS = {
 
   'invalid-answer': ({ node, error }: Crash) => ({
     message: `${node} gave an invalid answer: ${error}`,
-    expected: 'no error',
+    expected: 'a value of the form that the lab prescribes',
     actual: error,
   }),
 
