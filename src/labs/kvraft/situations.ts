@@ -19,7 +19,7 @@ const passersBy = situation(KVRAFT, {
       await cluster.soon(clerk.append('guests', text));
       cluster.world.stop(clerk.node);
     }
-    expectAppends('guests', await cluster.soon(cluster.clerk().get('guests')), [texts]);
+    expectAppends(cluster, { key: 'guests', value: await cluster.soon(cluster.clerk().get('guests')) }, [texts]);
   },
 });
 

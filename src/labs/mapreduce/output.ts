@@ -9,6 +9,7 @@ import type { FileChange } from '../../testkit/lab-test/observations/job-output.
 import type { Difference, Moment } from '../../testkit/lab-test/observations/job-state.ts';
 import { isOutputName, keyOf, outputsAmong, sortedLinesOf } from '../../testkit/lab-test/observations/output-files.ts';
 import { cut } from '../../testkit/lab-test/observations/queries.ts';
+import type { OutputChanges } from './output-changes.ts';
 import type { TaskLog } from './task-log.ts';
 
 /** A job's output, as the Go script reads it: `sort mr-out* | grep .` */
@@ -19,9 +20,15 @@ export class JobOutput {
   /** The sorted lines of a sequential run. */
   readonly expected: readonly string[];
   readonly #tasks: TaskLog;
+  readonly #changes: OutputChanges;
 
-  constructor(files: SharedFolder, expected: readonly string[], tasks: TaskLog) {
+  constructor(
+    files: SharedFolder,
+    expected: readonly string[],
+    { tasks, changes }: { tasks: TaskLog; changes: OutputChanges },
+  ) {
     this.#tasks = tasks;
+    this.#changes = changes;
     this.#files = files;
     this.expected = expected;
   }
@@ -49,7 +56,25 @@ export class JobOutput {
       const example = lines.find((line) => line.split(/\s/, 1)[0] === key) ?? lines[0];
       return example === undefined ? undefined : { count: lines.length, example: cut(example) };
     };
-    return { lines: this.expected.length, missing: counted(missing), wrong: counted(extra) };
+    const wrong = extra.find((line) => keyOf(line) === key) ?? (missing.length === 0 ? extra[0] : undefined);
+    const file = wrong === undefined ? this.#fileAfterReduce(key) : this.#fileWith(wrong);
+    return { lines: this.expected.length, missing: counted(missing), wrong: counted(extra), file };
+  }
+
+  #fileWith(line: string): Difference['file'] {
+    const [name = ''] = [...this.read()].find(([, lines]) => lines.includes(line)) ?? [];
+    const last = this.#changes.lastOf(name);
+    return last && { last, holds: cut(line) };
+  }
+
+  /** Only the student's code knows the file of a key, so this is the one that the key's reducer has written next. */
+  #fileAfterReduce(key: string): Difference['file'] {
+    for (const { worker, event, state } of this.#tasks.callsOf('reduce', key).toReversed()) {
+      const name = state === 'finished' ? this.#changes.nextWrittenBy(worker, event) : undefined;
+      const last = name === undefined ? undefined : this.#changes.lastOf(name);
+      if (last !== undefined) return { last, reducer: worker.spec.name, key: cut(key) };
+    }
+    return undefined;
   }
 
   /**

@@ -207,9 +207,9 @@ test('a failure tells the whole explanation', async () => {
   const runs = await runLab({ 'idle.push(task)': '{}' }, ['mapreduce/straggler']);
   const { message, expected, actual, usualCauses } = runs['mapreduce/straggler']?.failure ?? {};
   expect([message, expected, actual, usualCauses].join('\n')).toMatchInlineSnapshot(`
-    "a stalled map task was not reassigned
+    "no other worker started a stalled map task
     within 20 s another worker starts 'a-winter-in-the-observatory.txt'
-    only worker 0 had it, since 1017 ms
+    only worker 0 started it, at 1017 ms
     a task is not reassigned ten seconds after it was assigned; a finished task is not reported, or its report is not counted; idle workers exit while another worker’s task may still fail"
   `);
 });
@@ -235,7 +235,7 @@ test.each(['mapreduce/late-map', 'mapreduce/late-report'])(
   async (id) => {
     expect((await runLab(PINGS, [id]))[id]?.failure).toMatchObject({
       rule: reExecution.id,
-      message: 'a stalled map task was not reassigned',
+      message: 'no other worker started a stalled map task',
     });
   },
 );

@@ -1,9 +1,12 @@
 import { expect, test } from 'vitest';
+import { KvHistory } from '../../../src/checker/kv-history.ts';
 import { expectAppends } from '../../../src/labs/kvraft/expect-appends.ts';
 import { verdict } from '../labs/raft-events.ts';
 
 function of(value: string, ...appends: string[][]): unknown {
-  return verdict(() => expectAppends('k', value, appends));
+  return verdict(() =>
+    expectAppends({ history: new KvHistory(), log: { entriesWith: () => [] } }, { key: 'k', value }, appends),
+  );
 }
 
 test('texts of several clients may be mixed, each client’s in order', () => {

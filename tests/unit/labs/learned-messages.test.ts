@@ -78,10 +78,12 @@ class Group {
   }
 
   /** Server 0 gets a command, and sends it. */
-  start(index: number, term: number): Rpc[] {
+  start(index: number, term: number, { isAsInPaper = false } = {}): Rpc[] {
     const command = `command ${index}`;
     const result = JSON.stringify({ index, term, isLeader: true });
     this.#observers.onReturn?.(this.events.server(0), 'start', JSON.stringify([command]), result);
+    const named = { term, prevLogIndex: index - 1, entries: [{ command, term }], leaderCommit: 0 };
+    if (isAsInPaper) return this.send(0, term, 'AppendEntries', named, true);
     return this.send(0, term, 'Q', { v: term, w: index - 1, x: [{ s: command, t: term }] }, true);
   }
 
@@ -89,8 +91,12 @@ class Group {
   commit(index: number, term: number): void {
     for (const rpc of this.start(index, term).slice(1)) {
       this.answer(rpc, term, true, { index });
-      this.#observers.onApply?.(rpc.to, index, `"command ${index}"`, 0);
+      this.apply(rpc.to.id, index);
     }
+  }
+
+  apply(id: number, index: number): void {
+    this.#observers.onApply?.(this.events.server(id), index, `"command ${index}"`, 0);
   }
 
   restart(id: number, term: number): void {
@@ -154,6 +160,22 @@ test('a reply that names the earlier candidate is no vote for its rival', () => 
         group.answer(first[2], 4, true);
         group.answer(second[2], 4, false);
         group.win(0, 4);
+      },
+    ),
+  ).toBe('legal');
+});
+
+test('a refusal in the words of the paper does not become a success when its entry is applied later', () => {
+  expect(
+    complaintOf(
+      (success, term) => ({ term, success }),
+      (group) => {
+        group.elect(0, 3);
+        const requests = [1, 2].map((index) => group.start(index, 3, { isAsInPaper: true })[2]);
+        for (const rpc of requests) group.answer(rpc, 3, false);
+        const [, other] = group.start(3, 3, { isAsInPaper: true });
+        for (const rpc of [other, ...requests]) group.answer(rpc, 3, true);
+        for (const index of [1, 2]) group.apply(2, index);
       },
     ),
   ).toBe('legal');

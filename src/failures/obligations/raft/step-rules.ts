@@ -1,6 +1,7 @@
 import {
   electionSafety,
   leaderNeedsMajority,
+  noStaleVote,
   onlyLeadersSend,
   termMonotonic,
   voteOnce,
@@ -30,9 +31,14 @@ import { changeOf, modelOf, tell } from './suspicions.ts';
  */
 
 /** The properties that rest on the rules of elections. */
-export const OF_ELECTIONS = [electionSafety, leaderNeedsMajority, voteOnce, onlyLeadersSend, termMonotonic].map(
-  ({ name }) => name,
-);
+export const OF_ELECTIONS = [
+  electionSafety,
+  leaderNeedsMajority,
+  voteOnce,
+  noStaleVote,
+  onlyLeadersSend,
+  termMonotonic,
+].map(({ name }) => name);
 
 /** Rules whose breach takes acknowledged entries out of a log. */
 export const LOSSES: readonly Suspicion['rule'][] = ['truncate-on-conflict', 'keep-after-snapshot', 'persist'];

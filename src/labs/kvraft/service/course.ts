@@ -43,7 +43,7 @@ tests.add('unreliable-one-key', 'concurrent append to same key, unreliable: exac
       for (const text of texts) await cluster.soon(clerk.append('k', text));
     });
     await Promise.all(clients);
-    expectAppends('k', await cluster.soon(reader.get('k')), appends);
+    expectAppends(cluster, { key: 'k', value: await cluster.soon(reader.get('k')) }, appends);
   },
 });
 

@@ -261,7 +261,7 @@ tests.add('duplicated-requests', 'duplicated client requests take effect once', 
     const appends = textsToAppend(DUPLICATED_CLIENTS, DUPLICATED_APPENDS);
     // A copy may be there before the request is answered, or when the client is at its next one.
     await cluster.soon(appendAll(cluster, appends, { duplicateProbability: 0.5, duplicateDelayMs: [0, 100] }));
-    expectAppends('k', await cluster.soon(cluster.clerk().get('k')), appends);
+    expectAppends(cluster, { key: 'k', value: await cluster.soon(cluster.clerk().get('k')) }, appends);
   },
 });
 
@@ -327,7 +327,7 @@ tests.add('held-back-requests', 'a client request that arrives after its retry a
     await cluster.soon(allDone, 60_000);
     // The requests that clerks gave up arrive now.
     await cluster.sleep(3_000);
-    expectAppends('k', await cluster.soon(cluster.clerk().get('k')), appends);
+    expectAppends(cluster, { key: 'k', value: await cluster.soon(cluster.clerk().get('k')) }, appends);
   },
 });
 

@@ -6,7 +6,8 @@ import type { Rule } from '../../../contract/contract.ts';
 import { knownOutcome, maybeAfterRetry, oneWriterPerVersion, rightErrors } from '../../../contract/kvsrv.ts';
 import { durableWrites, freshReads, linearizability, wholeValues } from '../../../contract/services.ts';
 import { Inconclusive, PropertyViolated, withCauses } from '../../lab-test/failure.ts';
-import { type AnomalyName, anomalyIn } from '../../lab-test/observations/anomalies.ts';
+import { anomalyIn } from '../../lab-test/observations/anomalies.ts';
+import type { AnomalyName } from '../../lab-test/observations/history-anomalies.ts';
 import { type NearMiss, remark } from '../../lab-test/remarks.ts';
 import { versionedEvidence } from '../kv-evidence.ts';
 import { besideNearestWrite } from '../nearest-write.ts';
@@ -81,12 +82,27 @@ function explain(operations: readonly VersionedOperation[], { anomaly, culprits 
   }
   if (anomaly === 'wrong-refusal' && isContradictedByGet(operations, { anomaly, culprits })) return 'refused-or-stale';
   if (anomaly === 'phantom' && !isAboutGet) return 'phantom-put';
+  if (anomaly === 'order-append' && !undoesPut(operations, culprits.at(-1) ?? -1)) return 'no-order';
   const named = BY_CHECKER[anomaly] ?? 'no-order';
   if (named !== 'stale') return named;
   const last = culprits.at(-1) ?? -1;
   if (isLostForGood(operations, last)) return 'lost-put';
   const output = operations[last]?.output;
   return output === 'ErrNoKey' || (typeof output === 'object' && output.version === 0) ? 'missing-key' : 'stale';
+}
+
+/** Tells whether a put has succeeded with a version that an acknowledged put had left behind. ErrMaybe shows neither. */
+function undoesPut(operations: readonly VersionedOperation[], place: number): boolean {
+  const { input: later, output, callAt } = known(operations[place], `operation ${place}`);
+  if (later.op !== 'put' || output !== 'OK') return false;
+  return operations.some(
+    ({ input, output, returnAt = Number.POSITIVE_INFINITY }) =>
+      input.op === 'put' &&
+      input.key === later.key &&
+      output === 'OK' &&
+      returnAt < callAt &&
+      input.version >= later.version,
+  );
 }
 
 function besideNearestPut(

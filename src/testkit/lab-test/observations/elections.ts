@@ -103,7 +103,6 @@ export const ELECTIONS = {
       message: `${node} became leader of term ${term} after ${voter.node} had moved on to term ${voter.term}`,
       expected: `${voter.node}, which is in term ${voter.term}, rejects the RequestVote of term ${term}`,
       actual: `${node} claims to be leader of term ${term}`,
-      usualCauses: 'a RequestVote with a stale term is granted (Figure 2, RequestVote, receiver rule 1)',
     }),
     holdsIn: ({ node, term, voter }, run) => {
       const elected = electionOf(run, node, term) ?? 0;

@@ -1,8 +1,9 @@
 // The values that the observations of a MapReduce job share, with their words and their verifiers.
 
 import type { TaskKind } from '../../../sdk/programs/worker.ts';
-import { filesAt, type RecordedTask, tasksOf } from '../observed-run/recorded-job.ts';
+import { fileArguments, filesAt, type RecordedTask, tasksOf } from '../observed-run/recorded-job.ts';
 import type { RecordedRun } from '../observed-run/recorded-run.ts';
+import type { RecordedStep } from '../observed-run/run-record.ts';
 import { type NodeName, seconds } from './kind.ts';
 import { outputsAmong, sortedLinesOf } from './output-files.ts';
 import { cut, isSameText, ROUNDING_MS, stepsOf } from './queries.ts';
@@ -111,10 +112,61 @@ export interface Difference {
   lines: number;
   missing?: { count: number; example: string } | undefined;
   wrong?: { count: number; example: string } | undefined;
+  /** The file that holds a wrong line, or else the one that a worker has written after it had reduced a missing key. */
+  file?: ({ last: LastChange } & ({ holds: string } | { reducer: NodeName; key: string })) | undefined;
+}
+
+/** The last operation on an output file. A rename removes one name, and writes another. */
+export interface LastChange {
+  name: string;
+  node: NodeName;
+  does: 'write' | 'remove';
+  event: number;
+  atMs: number;
+}
+
+function showFile(file: NonNullable<Difference['file']>): string {
+  const { name, node, does, atMs } = file.last;
+  const link =
+    'holds' in file
+      ? `'${file.holds.slice(0, SHOWN_CHARS)}' is in ${name}`
+      : `${file.reducer} reduced '${file.key.slice(0, SHOWN_CHARS)}', and then wrote ${name}`;
+  const change = does === 'write' ? 'was the last to write' : 'removed';
+  return `${link}; ${showProcess(node)} ${change} that file, at ${Math.round(atMs)} ms`;
+}
+
+/** The steps up to an event that have changed a file. */
+function changesOf(run: RecordedRun, name: string, event: number): RecordedStep[] {
+  const changes = ({ operation, args }: NonNullable<RecordedStep['requests']>[number]) => {
+    const [first, second] = fileArguments(run, args);
+    if (operation === 'rename') return first === name || second === name;
+    return operation === 'link' ? second === name : (operation === 'write' || operation === 'remove') && first === name;
+  };
+  return run.record.steps.filter((step) => step.event <= event && step.requests?.some(changes));
+}
+
+function isFile(run: RecordedRun, file: NonNullable<Difference['file']>, event: number): boolean {
+  const { last } = file;
+  const changes = changesOf(run, last.name, event);
+  const isBy = (node: NodeName) => (step: RecordedStep) => run.name(step.node) === node;
+  // A node that is killed in a step may not get to the operation.
+  const isCutShort = (step: RecordedStep) =>
+    run.record.stops.some((stop) => stop.node === step.node && stop.event === step.event);
+  const isLast =
+    changes.filter(isBy(last.node)).some((step) => step.event === last.event) &&
+    changes.every((step) => step.event <= last.event || step.event === event || isCutShort(step));
+  if (!isLast) return false;
+  if ('holds' in file) {
+    const text = filesAt(run, event).get(last.name);
+    return text === undefined || sortedLinesOf(text).some((line) => cut(line) === file.holds);
+  }
+  return possibleCallsFor(run, { task: 'reduce', name: file.key }).some(
+    ({ node, begun }) => node === file.reducer && changes.filter(isBy(node)).some((step) => step.event >= begun.event),
+  );
 }
 
 export function showDifference(difference: Difference): string {
-  return (['missing', 'wrong'] as const)
+  const counts = (['missing', 'wrong'] as const)
     .flatMap((what) => {
       const { count, example } = difference[what] ?? {};
       const shown = `'${example?.slice(0, SHOWN_CHARS)}'`;
@@ -122,9 +174,11 @@ export function showDifference(difference: Difference): string {
       return count === 1 ? `1 line is ${what}: ${shown}` : `${count} lines are ${what}: ${shown}, …`;
     })
     .join('; ');
+  return difference.file === undefined ? counts : `${counts}\n${showFile(difference.file)}`;
 }
 
-export function isDifference(run: RecordedRun, { lines, missing, wrong }: Difference, event: number): boolean {
+export function isDifference(run: RecordedRun, { lines, missing, wrong, file }: Difference, event: number): boolean {
+  if (file !== undefined && !isFile(run, file, event)) return false;
   const found = linesAt(run, event);
   return (
     found === undefined ||

@@ -196,9 +196,9 @@ export const JOBS = {
 
   'not-reassigned': kind<{ stalled: Task; withinMs: number; isGivenBack: boolean; moment: Moment }>({
     words: ({ stalled: { task, name, node, beginMs }, withinMs, isGivenBack }) => ({
-      message: `a stalled ${task} task was not reassigned`,
+      message: `no other worker started a stalled ${task} task`,
       expected: `within ${seconds(withinMs)} another worker starts '${name}'`,
-      actual: `only ${node} had it, since ${Math.round(beginMs)} ms${isGivenBack ? ', and was given it again' : ''}`,
+      actual: `only ${node} started it, at ${Math.round(beginMs)} ms${isGivenBack ? ', and once more later' : ''}`,
       hint: isGivenBack
         ? 'reassign a timed-out task to a different worker: a worker that runs several tasks at once may get its stuck task back'
         : undefined,

@@ -15,7 +15,10 @@ function messagesAt(run: RecordedRun, node: NodeName, event: number, effect: 'se
 
 /** The requests that a node may have granted in an event. Only a refusal in the words of Figure 2 is known to be one. */
 function grantsAt(run: RecordedRun, node: NodeName, event: number): RecordedMessage[] {
-  return messagesAt(run, node, event, 'replies').filter(({ value }) => fieldsIn(run, value).voteGranted !== false);
+  return messagesAt(run, node, event, 'replies').filter(({ value }) => {
+    const { voteGranted, success } = fieldsIn(run, value);
+    return voteGranted !== false && success !== false;
+  });
 }
 
 /** A vote in the words of Figure 2, and no others, which might make it a pre-vote. */

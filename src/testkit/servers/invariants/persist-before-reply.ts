@@ -95,9 +95,9 @@ export class PersistBeforeReply implements Observer {
 
   onApply(node: SimNode, index: number, command: string): void {
     this.#of(node).lastApplied = index;
-    if (this.#entries === undefined) return;
     this.#entries.onApply(node, index, command);
-    this.#entriesInDoubt.reconsider(this.#entries.revision);
+    // The learner sees no replies once the paper's words are known, so it would take an earlier refusal for the success.
+    if (!this.#usesFigure2) this.#entriesInDoubt.reconsider(this.#entries.revision);
   }
 
   onSend(rpc: Rpc): void {
