@@ -36,8 +36,9 @@ test.each(Object.entries(ANOMALIES_OF_HISTORIES))(
 
 test.each([
   ['overwritten', inTurn(write('put', 'a'), write('put', 'b'), get('a'))],
+  ['lost-put', inTurn(put('a', 0), found('', 0))],
   ['own-text', inTurn(write('append', 'a', 'a'))],
-])('a history that only one test looks for shows the anomaly %s', (name, all) => {
+])('a history that is rare among the random ones shows the anomaly %s', (name, all) => {
   expect(ANOMALIES_OF_HISTORIES[name].isShownBy({ shown: all, all })).toBe(true);
 });
 
@@ -68,7 +69,7 @@ function versionedAccess(random: RandomStream, texts: string, at: number) {
 
 describe.each([
   ['texts', textAccess, expectLinearizable, 7],
-  ['versions', versionedAccess, expectVersionsLinearizable, 14],
+  ['versions', versionedAccess, expectVersionsLinearizable, 13],
 ])('in random histories with %s', (_, draw, check, kinds) => {
   test(`every anomaly that the check names meets its condition (seed ${SEED})`, () => {
     const random = new RandomStream(SEED, 'histories');
