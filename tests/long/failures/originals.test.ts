@@ -107,8 +107,8 @@ describe.skipIf(!hasGo()).each(MACHINES)('the explanation of a handout’s own t
       ).toMatchInlineSnapshot(`
         "The last output:
           1,500.1 ms  counted 1
-        The code:
-          council/council_test.go:57 (a guess)
+        The code (a guess):
+          council/council_test.go:57
           56 │ func TestRaceAlone(t *testing.T) {
           57 │   go func() { count++ }()
           58 │   time.Sleep(1500 * time.Millisecond)
