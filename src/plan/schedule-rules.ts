@@ -14,8 +14,7 @@ export interface CommandRules extends ScheduleRules {
 interface Request {
   command: PlanCommand;
   seeds: Seeds;
-  /** True if the runs that cost no points are wanted, too. */
-  searches: boolean;
+  search: boolean | undefined;
   bail: boolean | undefined;
   /** True if somebody waits for a report of several runs, and no program reads their verdicts. */
   isOnlyForPeople: boolean;
@@ -25,7 +24,7 @@ interface Request {
 
 /** What a command asks of the scheduler. No rule changes the runs that count for points, but a failure may make some needless. */
 export function rulesFor(
-  { command, seeds, searches, bail, isOnlyForPeople, keepsOrder }: Request,
+  { command, seeds, search, bail, isOnlyForPeople, keepsOrder }: Request,
   { config }: Workspace,
 ): CommandRules {
   const hasUsualSeeds = seeds.count === undefined;
@@ -35,7 +34,7 @@ export function rulesFor(
   const isAwaited = command !== 'ci' && hasUsualSeeds && isOnlyForPeople;
   const stopsEarly = command === 'test' && isAwaited && bail === undefined && isInteractive();
   return {
-    addsSeeds: mayAddSeeds ? (searches ? 'to all' : 'to failing') : undefined,
+    addsSeeds: mayAddSeeds ? (search ? 'to all' : 'to failing') : undefined,
     seeksLuck: hasUsualSeeds && hasFreeOrder,
     // Where nobody has asked for a number of seeds, nobody waits for them either, unless they may still earn points.
     endsAtLimits: command === 'ui' || (hasUsualSeeds && config.grade.rule.kind === 'all'),

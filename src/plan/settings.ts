@@ -65,13 +65,12 @@ export function settingsFor(command: PlanCommand, options: TestOptions, workspac
   const hasMoreSeeds = command === 'test' && options.seeds !== undefined;
   // An autograder counts as `labs grade` does.
   const isRequested = command === 'ui' || hasMoreSeeds || (strict === true && !options.findCode);
-  const searches = suite !== 'course' && !isSingle && (search ?? (isRequested && seeds.count !== 1));
   return {
     command,
     code: { ...code, looks: command === 'ci' || command === 'ui' || html !== undefined || verbose },
     seeds,
-    searches,
-    rules: rulesFor({ command, seeds, searches, bail, isOnlyForPeople, keepsOrder: isReplay || verbose }, workspace),
+    searches: suite !== 'course' && !isSingle && (search ?? (isRequested && seeds.count !== 1)),
+    rules: rulesFor({ command, seeds, search, bail, isOnlyForPeople, keepsOrder: isReplay || verbose }, workspace),
     jobs: command === 'ui' && options.jobs === undefined ? jobsBesideEditor(workspace) : parseJobs(options.jobs),
     reuse: { ...reuseFor(options), ...(!isPlain && { results: false, workers: false }) },
     allowsWeakerSandbox: options.allowWeakerSandbox === true,

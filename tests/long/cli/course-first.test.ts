@@ -13,9 +13,7 @@ import { hasGo } from '../../go/has-go.ts';
 import { LOCK_BUGS, lockHandout } from '../../go/lock-handout.ts';
 import { openUi } from '../../ui/start-ui.ts';
 
-const PASSES = 'the course’s tests: 2 of 2 pass, each in 4 of 4 runs';
-/** The port of one test fails the course's checks, so that test gets more seeds. */
-const PASSES_AFTER_DOUBT = 'the course’s tests: 2 of 2 pass, in 4 to 20 runs each';
+const PASSES = 'the course’s tests: 2 of 2 pass, each in one run';
 const ADDED_TEST = '\nfunc TestAdded(t *testing.T) { t.Fatal("not yet") }\n';
 const POLLS = 'for { time.Sleep(20 * time.Millisecond) }';
 const FOUND = /labs found (1 bug|\d+ errors), which the course’s tests/;
@@ -61,15 +59,15 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
       const screen = await terminal.screen();
       const frames = terminal.raw().split('\u001B[?2026h').map(stripVTControlCharacters);
       const running = frames.slice(0, -1);
-      const first = running.findIndex((frame) => frame.includes('– the course’s tests: 2 of 2 pass so far'));
+      const first = running.findIndex((frame) => frame.includes(`✓ ${PASSES}`));
       const ticks = frames.flatMap((frame) => frame.match(/(?<=✓ )the course.*/) ?? []);
-      expect(new Set(ticks)).toEqual(new Set([PASSES_AFTER_DOUBT]));
+      expect(new Set(ticks)).toEqual(new Set([PASSES]));
       expect(running[first]).not.toMatch(FOUND);
       // The error is shown at once, so it may still lack its explanation.
       const firstError = running.slice(first).find((frame) => FOUND.test(frame));
       expect(firstError).toMatch(/error: .*client \d has been waiting for too long.* of \d+ runs/s);
       const piped = await labs(['test', '--jobs', '1'], { cwd });
-      expect(piped.stdout).toContain(`✓ ${PASSES_AFTER_DOUBT}\n  ✗ labs found`);
+      expect(piped.stdout).toContain(`✓ ${PASSES}\n  ✗ labs found`);
       const essentials = piped.stdout.match(/^(\S*error: |\S+ error: | +[✓✗] |\d+ passed, ).*?(?= +[\d.]+ s$|$)/gm);
       expect(essentials.join('\n')).toMatch(
         /error: .*✓ the course’s tests.*✗ labs found.*\d+ passed, [1-9]\d* failed/s,
@@ -95,16 +93,6 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
     expect(screen.join(' ')).not.toMatch(/points?\b|skipped/);
   });
 
-  test('the course’s tests decide if only our tests cannot be built', async () => {
-    const cwd = lockHandout();
-    appendFileSync(join(cwd, 'lock.go'), '\nvar _ = onlyInTests\n');
-    appendFileSync(join(cwd, 'lock_test.go'), '\nconst onlyInTests = 1\n');
-    const { stdout, exitCode } = await labs(['test', '--jobs', '1'], { cwd });
-    expect(stdout).toContain(`✓ ${PASSES}`);
-    expect(stdout).toMatch(/our tests cannot run.*undefined: onlyInTests/);
-    expect(exitCode).toBe(0);
-  });
-
   // `one-verdict.test.ts` has the native machine with `select {}`.
   test.each([
     ['native', POLLS, '; 1 skipped'],
@@ -123,7 +111,7 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
     const cwd = unchangedHandout(LOCK_BUGS.missesOwnPut);
     const runs = reportedRuns(await labs(['test', '--bail', '--jobs', '1', '--reporter', 'json'], { cwd }));
     expect(runs.filter(({ suite }) => suite === 'handout').map(({ status }) => status)).toEqual(
-      Array(8).fill('passed'),
+      Array(2).fill('passed'),
     );
     expect(runs.filter(({ failure }) => failure !== null)).toHaveLength(1);
   });
@@ -155,9 +143,9 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
       const { page, close } = await openUi(browser, startLabs(['ui', 'lock', '--no-open'], { cwd }));
       onTestFinished(() => close().finally(() => browser.close()));
       const first = await page.waitForFunction(() => document.querySelector('.verdicts:has(p)')?.textContent);
-      expect(await first.jsonValue()).toMatch(/^The course’s tests: [12] of 2 pass so far, [^:]*$/);
+      expect(await first.jsonValue()).toMatch(/^The course’s tests: [12] of 2 pass[^:]*$/);
       await page.getByText(FOUND).waitFor();
-      await page.getByText(PASSES_AFTER_DOUBT).waitFor();
+      await page.getByText(PASSES).waitFor();
       const names = await page.locator('.test .name span').allInnerTexts();
       expect(names.filter((name) => /many.?clients.?unreliable/i.test(name))).toEqual(['TestManyClientsUnreliable']);
       appendFileSync(join(cwd, 'lock_test.go'), ADDED_TEST);

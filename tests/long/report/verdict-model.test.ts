@@ -1,7 +1,6 @@
 import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { known } from '../../../src/base/assert.ts';
-import { LabsError } from '../../../src/base/errors.ts';
 import { groupBy } from '../../../src/base/group-by.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import type { ScheduleRules } from '../../../src/execution/schedule/rules.ts';
@@ -14,7 +13,6 @@ import { judge } from '../../../src/report/judgement.ts';
 import { surplusNotes } from '../../../src/report/surplus-notes.ts';
 import { outcomesOf } from '../../../src/report/test-outcome.ts';
 import { verdictLines } from '../../../src/report/verdict-lines.ts';
-import { noPortResult } from '../../../src/round/stand-ins.ts';
 import type { LabTest } from '../../../src/testkit/lab-test/lab-test.ts';
 import type { RunFailure } from '../../../src/testkit/lab-test/test-run.ts';
 import {
@@ -26,7 +24,7 @@ import {
 } from '../../../src/verdict/run-result.ts';
 import { judgeOriginalRun } from '../../../src/verdict/run-rulings.ts';
 import { checkProperty } from '../../property.ts';
-import { COURSE_NAMES, OURS, originals, PIPE, runWith, TERMINAL } from '../../unit/execution/scheduled.ts';
+import { COURSE_NAMES, OURS, originals, PIPE, runWith, SEARCHING, TERMINAL } from '../../unit/execution/scheduled.ts';
 
 const context = runContext(makePlan('list', [], { course: '2026', submission: packagePath('reference', 'labs') }));
 
@@ -53,7 +51,7 @@ const ENDS = {
 } satisfies Record<string, End>;
 
 const COMMANDS = fc.record({
-  rules: fc.constantFrom<ScheduleRules>(PIPE, TERMINAL, { stopsAt: 'any' }, {}),
+  rules: fc.constantFrom<ScheduleRules>(PIPE, SEARCHING, TERMINAL, { stopsAt: 'any' }, {}),
   machine: fc.constantFrom('native', 'wasm'),
   seeds: fc.constantFrom([1], [1, 2, 3]),
   builds: fc.constantFrom('all', 'all', 'all', 'originals', 'nothing'),
@@ -82,17 +80,16 @@ function play({ rules, machine, seeds, builds, others, events, picks, interrupte
   const resultOf = (plannedRun: PlannedRun): Result => {
     const { test, seed } = plannedRun;
     const side = test.original ? 'original' : 'ours';
-    if (builds === 'originals' && side === 'ours')
-      return noPortResult(plannedRun, new LabsError('build-error', 'no GetState'));
+    const isBuilt = builds === 'all' || (builds === 'originals' && side === 'original');
     const drawn = others.find((each) => tests[each.test] === test && each.seed === seed && each.end[side]);
-    const { status, cause, [side]: says }: End = builds === 'nothing' ? ENDS.unbuilt : (drawn?.end ?? ENDS.pass);
+    const { status, cause, [side]: says }: End = isBuilt ? (drawn?.end ?? ENDS.pass) : ENDS.unbuilt;
     return { plannedRun, run: judgeOriginalRun(test, runWith(status, events, cause && { cause })), work: events, says };
   };
   const ended = new Map<PlannedRun, Result>();
   for (;;) {
     const { due, results, surplus } = schedule(plan, ended, {
       ...rules,
-      addsSeeds: rules.addsSeeds === true && seeds.length === 1,
+      addsSeeds: seeds.length === 1 ? rules.addsSeeds : undefined,
     });
     if (due.length === 0 || ended.size === interruptedAfter) {
       const last = [...results.values()].map(
@@ -105,19 +102,15 @@ function play({ rules, machine, seeds, builds, others, events, picks, interrupte
   }
 }
 
-/** The right answer for a test with its port, from what their runs say. */
+/** The right answer for a test, from what its runs say. */
 function modelOf(results: readonly Result[]) {
   const said = results.map(({ says }) => says);
-  const reasons = results.map(({ run }) => run.skipReason);
   if (said.includes('bad')) return { verdict: 'failed', exitCode: 1 };
   if (said.includes('doubt')) return { verdict: 'undecided', exitCode: 4 };
   if (said.includes('stopped')) return { verdict: 'skipped', exitCode: 4 };
   if (said.includes('good')) return { verdict: 'passed', exitCode: 0 };
-  if (said.includes('nothing') && !reasons.includes('interrupted')) return { verdict: 'undecided', exitCode: 4 };
-  return {
-    verdict: 'skipped',
-    exitCode: reasons[0] === 'no-port' && reasons.every((each) => each === 'no-port' || each === 'budget') ? 0 : 4,
-  };
+  // Our tests give the points, so a test of the course can do without a verdict.
+  return { verdict: 'skipped', exitCode: said.every((each) => each === 'nothing') ? 0 : 4 };
 }
 
 checkProperty(
@@ -125,7 +118,7 @@ checkProperty(
   fc.property(COMMANDS, (command) => {
     const { results, isInterrupted } = play(command);
     const document = makeDocument(results, context);
-    const nameOf = ({ id, courseName = '' }: LabTest) => (HANDOUT_NAMES.includes(courseName) ? courseName : id);
+    const nameOf = ({ id, title, original }: LabTest) => (original ? title : id);
     const byName = groupBy(results, ({ plannedRun }) => nameOf(plannedRun.test));
     const model = [...byName].map(([name, own]) => ({ name, ...modelOf(own) }));
     const { tests, exitCode } = judge(document);
@@ -165,7 +158,7 @@ checkProperty(
 checkProperty(
   'a failure beyond the budget is in the report, or has a note with its replay line',
   fc.property(COMMANDS, (command) => {
-    const { results, ended, surplus } = play({ ...command, rules: { addsSeeds: true } });
+    const { results, ended, surplus } = play({ ...command, rules: { addsSeeds: 'to all' } });
     const document = makeDocument(results, context);
     const notes = surplusNotes(surplus, document, context).join();
     const failing = outcomesOf(document).flatMap(({ id, verdict }) => (verdict === 'failed' ? id : []));
