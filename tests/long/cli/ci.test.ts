@@ -119,6 +119,7 @@ describe('labs ci', () => {
         hint      go to the folder with your code, name it with --submission DIR, or start with \`labs init my-labs\`
         fails     1/wc and 173 more tests; costs 190 points
 
+      0 of 184 points, plus 0 of 6 bonus points. Together:
       0 passed, 174 failed   0 of 190 points   N s
       exit 1"
     `);
