@@ -36,7 +36,7 @@ export function asResult({ key }: Unit, { durationMs, courseRun: _, ...run }: Ru
 
 /** A run folder keeps the words of a failure, and not the values behind them. */
 function stored<Failure extends RunFailure>(failure: Failure): Failure {
-  return { ...worded(failure), evidence: failure.evidence.map(({ action: _, ...step }) => step) };
+  return { ...worded(failure), evidence: failure.evidence.map(({ action: _, clause: __, ...step }) => step) };
 }
 
 export type OnResult = (result: UnitResult) => Promise<void>;

@@ -27,9 +27,9 @@ export function wordsOf({ run, keyEvents, followed }: ExplainedEvents, row: KeyR
   if (row.kind === 'fault') return { who: '', text: faultsText(run, row.faults) };
   const who = run.name(row.step.node);
   const touch = followed?.touches.find(({ event }) => event === row.moment);
-  const text = keyEvents[row.keyEvent ?? -1]?.text ?? touch?.text ?? describeStep(run, row.step).text;
+  const text = keyEvents[row.keyEvent ?? -1]?.clause ?? touch?.text ?? describeStep(run, row.step).text;
   const notes = notesOf(row.step).map((note) => ` “${note}”`);
-  return { who, text: `${text.startsWith(`${who} `) ? text.slice(who.length + 1) : text}${notes.join('')}` };
+  return { who, text: `${text}${notes.join('')}` };
 }
 
 const FAULTS_SHOWN = 3;

@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import { promptReplication } from '../../contract/replicated.ts';
 import { placesIn } from '../../submission/stack-map.ts';
-import { type Action, recorded } from '../../testkit/lab-test/actions/action.ts';
+import { type Action, recorded, toldOf } from '../../testkit/lab-test/actions/action.ts';
 import { describeHold } from '../../testkit/lab-test/describe-hold.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import { hasOwnPlace } from '../../testkit/lab-test/test-run.ts';
@@ -59,8 +59,7 @@ export function proofOf(facts: Facts, trail: Trail | undefined): Diagnosed {
     const known = keyEvents.get(event);
     const pause = recorded(describeHold(taken));
     const action: Action = known?.action ? { kind: 'and', action: known.action, next: pause } : pause;
-    const own = seen(run, event, action);
-    keyEvents.set(event, { ...own, ...known, action, text: own.text });
+    keyEvents.set(event, { ...seen(run, event, action), ...known, ...toldOf(run.name(hold.node), action) });
   }
   return { ...proof, keyEvents: inOrder([...keyEvents.values()]) };
 }

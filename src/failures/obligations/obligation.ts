@@ -1,6 +1,7 @@
 import { known } from '../../base/assert.ts';
 import { groupBy } from '../../base/group-by.ts';
-import { type Action, describeAction } from '../../testkit/lab-test/actions/action.ts';
+import type { Action } from '../../testkit/lab-test/actions/action.ts';
+import { toldOf } from '../../testkit/lab-test/actions/action.ts';
 import type { Certainty } from '../../testkit/lab-test/certainty.ts';
 import type { Evidence } from '../../testkit/lab-test/failure.ts';
 import { oncePerRun, type RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
@@ -89,14 +90,7 @@ export function namedIn({ evidence }: Pick<ToldFailure, 'evidence'>): KeyEvent[]
 /** A step that was right, and that the mistake contradicts. */
 export function seen(run: RecordedRun, event: number, action: Action): KeyEvent {
   const { node } = known(run.record.steps[run.positionAt(event)], `step of event ${event}`);
-  return {
-    event,
-    node,
-    role: 'before',
-    certainty: 'seen',
-    action,
-    text: `${run.name(node)} ${describeAction(action)}`,
-  };
+  return { event, node, role: 'before', certainty: 'seen', ...toldOf(run.name(node), action) };
 }
 
 /** A step that follows from an earlier mistake. */
@@ -104,8 +98,16 @@ export function consequence(run: RecordedRun, event: number, action: Action): Ke
   return asConsequence(seen(run, event, action));
 }
 
-export function asConsequence({ event, node, action, text }: KeyEvent): KeyEvent {
-  return { event, node, ...(action && { action }), text, role: 'consequence', certainty: 'seen' };
+export function asConsequence({ event, node, action, clause, text }: KeyEvent): KeyEvent {
+  return {
+    event,
+    node,
+    ...(action && { action }),
+    ...(clause && { clause }),
+    text,
+    role: 'consequence',
+    certainty: 'seen',
+  };
 }
 
 /** A step that looks wrong, although the run does not prove that the failure comes from it. */

@@ -36,12 +36,11 @@ export function byTime(a: LogEntry, b: LogEntry): number {
 
 /** The steps that prove a failure, in the order of time. */
 export function markedSteps({ run, keyEvents, decisiveEvents }: ExplainedEvents): LogEntry[] {
-  return keyEvents.flatMap(({ event, role, text }): LogEntry[] => {
+  return keyEvents.flatMap(({ event, role, text, clause = text }): LogEntry[] => {
     const step = run.step(event);
     if (step === undefined) return [];
     const who = run.name(step.node);
     const kind = role === 'before' && decisiveEvents.includes(event) ? 'origin' : role;
-    const words = text.startsWith(`${who} `) ? text.slice(who.length + 1) : text;
-    return [{ kind, moment: event, atMs: step.atMs, who, text: shownLine(words, MARK_CHARS_MAX) }];
+    return [{ kind, moment: event, atMs: step.atMs, who, text: shownLine(clause, MARK_CHARS_MAX) }];
   });
 }

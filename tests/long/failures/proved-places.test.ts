@@ -144,8 +144,9 @@ test('a snapshot that takes a service back is told as such, and the service’s 
     { event: 2, node: 0, atMs: 2, told: 'rpc', installs: [{ index: 4, term: 1, snapshot: 0 }] },
   ];
   const run = new RecordedRun({ nodes: [{ name: 'server 0' }], steps, texts: ['{}'], messages: [] });
-  const text = 'server 0 installs a snapshot up to index 4, although it has applied index 5; k is lost';
-  expect(wrongRestore(run, steps[1], 'k is lost')).toMatchObject([{ role: 'mistake', text }]);
+  const text =
+    'server 0 installs a snapshot up to index 4, although it has applied index 5; its replicated counter ends at 4 instead of 5';
+  expect(wrongRestore(run, steps[1], { count: 4, due: 5 })).toMatchObject([{ role: 'mistake', text }]);
 });
 
 test('a map in a command is not shown as a text', () => {

@@ -1,4 +1,5 @@
 import type { Action } from '../../../testkit/lab-test/actions/action.ts';
+import { toldOf } from '../../../testkit/lab-test/actions/action.ts';
 import { oncePerRun, type RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { checkStep } from '../../../testkit/servers/rules/check-step.ts';
@@ -42,7 +43,8 @@ export function tell(run: RecordedRun, suspicion: Suspicion): KeyEvent[] {
   const shown = { ...mistake(run, event, action, rule), ...focusOf(run, suspicion) };
   const write = wrongWrite(run, suspicion);
   if (write === undefined) return [...before, shown];
-  if (write.event === event) return [...before, { ...write, ...(write.rule === rule && { action, text: shown.text }) }];
+  if (write.event === event)
+    return [...before, { ...write, ...(write.rule === rule && toldOf(run.name(suspicion.node), action)) }];
   return [...before, write, consequence(run, event, action)];
 }
 

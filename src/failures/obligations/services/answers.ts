@@ -1,5 +1,6 @@
 import { freshReads } from '../../../contract/services.ts';
 import type { Action } from '../../../testkit/lab-test/actions/action.ts';
+import { toldOf } from '../../../testkit/lab-test/actions/action.ts';
 import { shorten } from '../../record/describe-step.ts';
 import { groupOf } from '../../record/raft-calls.ts';
 import { attemptsOf, showRequest } from '../../record/requests.ts';
@@ -20,9 +21,8 @@ export const readsThroughLog: Obligation<Trail> = ({ run, failure, answer, opera
   );
   if (wrong?.action === undefined || arrived !== replied || !isBehind || !READ.test(operation?.method ?? ''))
     return undefined;
-  const action: Action = { kind: 'without-log', action: wrong.action };
-  const { text } = seen(run, replied, action);
-  return [{ ...wrong, text, action, rule: 'read-through-log', method: answer?.name.toLowerCase() }];
+  const words = toldOf(run.name(to), { kind: 'without-log', action: wrong.action });
+  return [{ ...wrong, ...words, rule: 'read-through-log', method: answer?.name.toLowerCase() }];
 };
 
 /** A clerk returns no ErrVersion if an earlier request of the same put may have been executed. */
