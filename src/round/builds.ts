@@ -2,7 +2,7 @@ import { known } from '../base/assert.ts';
 import type { LabsError } from '../base/errors.ts';
 import { shownPath } from '../base/paths.ts';
 import { shownLine } from '../base/shown-text.ts';
-import { timedWork } from '../base/timed-work.ts';
+import { timedWork } from '../execution/timed-work.ts';
 import { unbuiltRun } from '../execution/unbuilt-run.ts';
 import type { CodeOptions } from '../plan/options.ts';
 import { type Plan, runsOf } from '../plan/plan.ts';
