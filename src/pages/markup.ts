@@ -1,5 +1,7 @@
 import { shownText } from '../base/shown-text.ts';
 
+const ITEMS_SHOWN = 4;
+
 /** HTML that was written in this program, as opposed to text from elsewhere. Only {@link html} makes instances. */
 export class Markup {
   readonly #text: string;
@@ -37,6 +39,13 @@ export function withCode(text: string): Markup {
 /** Items with commas between them. */
 export function withCommas(items: readonly Markup[]): Markup {
   return html`${items.map((item, place) => (place === 0 ? item : html`, ${item}`))}`;
+}
+
+/** The same for a list that may be long. All but its first items are folded. */
+export function foldedList(items: readonly Markup[]): Markup {
+  if (items.length <= 2 * ITEMS_SHOWN) return withCommas(items);
+  const rest = items.slice(ITEMS_SHOWN);
+  return html`${withCommas(items.slice(0, ITEMS_SHOWN))}<details><summary>and ${rest.length} more</summary>${withCommas(rest)}</details>`;
 }
 
 const ENTITIES: Readonly<Record<string, string>> = {

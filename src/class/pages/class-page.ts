@@ -1,7 +1,7 @@
 import { groupBy, groupsOf } from '../../base/group-by.ts';
 import { showNumber } from '../../base/show-number.ts';
 import { shownLine, shownText } from '../../base/shown-text.ts';
-import { html, type Markup, withCode, withCommas } from '../../pages/markup.ts';
+import { foldedList, html, type Markup, withCode, withCommas } from '../../pages/markup.ts';
 import { renderPage } from '../../pages/render-page.ts';
 import { brokenRule } from '../../report/losses.ts';
 import { machineNote } from '../../report/machine-note.ts';
@@ -133,6 +133,7 @@ function round(length: number): string {
 function passRates(document: ClassDocument): Markup | undefined {
   const tests = countedTests(document);
   if (tests.length === 0) return undefined;
+  const withheld = new Set(document.submissions[0]?.tests.flatMap(({ id, isWithheld }) => (isWithheld ? id : [])));
   return html`<section aria-labelledby="tests">
 <h2 id="tests">Tests, hardest first</h2>
 <div class="scroll"><table class="sortable rates">
@@ -140,7 +141,7 @@ function passRates(document: ClassDocument): Markup | undefined {
 <tbody>${tests.map(({ id, title, passed, of }) => {
     const share = of === 0 ? undefined : passed / of;
     return html`
-<tr><th scope="row"><span class="id">${id}</span> <span class="title">${shownTitle(id, title)}</span></th>
+<tr><th scope="row"><span class="id">${id}</span> <span class="title">${shownTitle(id, title)}</span>${withheld.has(id) ? html` <span class="status">hidden from students</span>` : undefined}</th>
 <td data-value="${passed}">${passed} of ${of}</td>
 <td class="bar">${share === undefined ? undefined : shareBar(share)}</td>
 <td data-value="${share ?? -1}">${share === undefined ? '–' : percent(share)}</td></tr>`;
@@ -185,7 +186,7 @@ function brokenRules(document: ClassDocument, link: Link): Markup | undefined {
       ([grade, own]) => html`${link(grade.id)} (${changeText({ kind: 'error', points: totalOf(own) }, grade)})`,
     );
     return html`
-<tr><th scope="row"><b>${rule.name}</b>: ${rule.statement} <span class="id">${rule.id}</span></th><td>${students.length}</td><td class="who">${withCommas(names)}</td><td>${showNumber(points, 2)}</td></tr>`;
+<tr><th scope="row"><b>${rule.name}</b>: ${rule.statement} <span class="id">${rule.id}</span></th><td>${students.length}</td><td class="who">${foldedList(names)}</td><td>${showNumber(points, 2)}</td></tr>`;
   });
   return html`<section aria-labelledby="rules">
 <h2 id="rules">Broken rules</h2>
@@ -233,13 +234,14 @@ function needsALook(document: ClassDocument, link: Link): Markup {
 <ul>${partly.map(({ id, leftOut }) => html`<li>${link(id)}: ${shownLine(leftOut.join(', '), 300)}</li>`)}</ul></details>`,
   ].filter((block) => block !== false);
   const content = blocks.length > 0 ? blocks : html`<p>No submissions need review.</p>`;
-  return html`<section aria-labelledby="look"><h2 id="look">Needs review</h2>${content}</section>${unrun}`;
+  return html`<section aria-labelledby="look"><h2 id="look">Needs review${rows.length > 0 ? `: ${rows.length}` : ''}</h2>${content}</section>${unrun}`;
 
-  function row({ id, what, why, remedy }: Review): Markup {
+  function row({ id, what, why, remedy }: Review, place: number, all: readonly Review[]): Markup {
+    const isSettledAsAbove = remedy === all[place - 1]?.remedy;
     const [first = '', ...rest] = shownText(why, WHY_CHARS_MAX).split('\n');
     return html`
 <tr><th scope="row">${link(id)}</th><td><span class="status ${what.replaceAll(' ', '-')}">${what}</span></td>
-<td>${first}${rest.length === 0 ? undefined : html`<pre>${rest.join('\n')}</pre>`}${remedy === '' ? undefined : html`<p class="remedy">${withCode(remedy)}</p>`}</td></tr>`;
+<td>${first}${rest.length === 0 ? undefined : html`<pre>${rest.join('\n')}</pre>`}${remedy === '' ? undefined : html`<p class="remedy">${isSettledAsAbove ? 'settle it as above' : withCode(remedy)}</p>`}</td></tr>`;
   }
 }
 
@@ -279,7 +281,7 @@ function waiversSection(document: ClassDocument, link: Link): Markup | undefined
   const rows = classWaivers(document).map(({ rule, students }) => {
     const names = students.map(({ id, spared }) => html`${link(id)} (${spared.join(', ')})`);
     return html`
-<tr><th scope="row"><span class="id">${rule}</span></th><td>${names.length === 0 ? 'nobody' : withCommas(names)}</td></tr>`;
+<tr><th scope="row"><span class="id">${rule}</span></th><td>${names.length === 0 ? 'nobody' : foldedList(names)}</td></tr>`;
   });
   return tableSection('waivers', 'Waivers', rows, 'These students break a waived rule in a test that passes anyway.');
 }

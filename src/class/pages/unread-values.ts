@@ -1,6 +1,6 @@
 import { groupsOf, uniqueBy } from '../../base/group-by.ts';
 import { shownLine } from '../../base/shown-text.ts';
-import { html, type Markup, withCommas } from '../../pages/markup.ts';
+import { foldedList, html, type Markup } from '../../pages/markup.ts';
 import { showScenarioLine } from '../../testkit/lab-test/user-scenario.ts';
 import type { ClassDocument } from '../grades/class-document.ts';
 
@@ -21,7 +21,7 @@ export function unreadValues({ submissions }: ClassDocument, link: (id: string) 
   if (lines.length === 0) return undefined;
   const rows = lines.map(
     ({ line, message, students }) => html`
-<tr><th scope="row"><code>${shownLine(line)}</code></th><td>${students.length}</td><td class="who">${withCommas(students.map(({ id }) => link(id)))}</td><td>${shownLine(message)}</td></tr>`,
+<tr><th scope="row"><code>${shownLine(line)}</code></th><td>${students.length}</td><td class="who">${foldedList(students.map(({ id }) => link(id)))}</td><td>${shownLine(message)}</td></tr>`,
   );
   return html`<section aria-labelledby="values">
 <h2 id="values">Values that the lab could not read</h2>

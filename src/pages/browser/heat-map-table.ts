@@ -68,6 +68,7 @@ export function drawHeatMap(place: HTMLElement, data: HeatMapData): void {
     body,
   );
   table.style.setProperty('--tests', String(data.tests.length));
+  table.style.setProperty('--name-chars', String(Math.max(0, ...heads.map(({ textContent }) => textContent.length))));
   const status = element('output', { class: 'told', 'aria-live': 'polite' });
   const frame = element('div', { class: 'frame', tabindex: '-1' }, table);
 

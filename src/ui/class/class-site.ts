@@ -9,8 +9,8 @@ import { type Action, action, nothingToShow, type Site } from '../site.ts';
 import { type GradedClass, gradingState, readGradedClass, runSoFar } from './graded-class.ts';
 import { type SandboxedRun, sandboxedRun } from './sandboxed-run.ts';
 
-const PAUSE_MS_MIN = 500;
-/** A pause is at least this many times as long as the reading before it took, so that the grading keeps the processor. */
+const POLL_MS = 500;
+/** While grading goes on, a pause is this many times as long as the reading before it, so that grading keeps the processor. */
 const PAUSE_PER_READING = 10;
 const RUNS_MAX = 20;
 /** Grading on another computer shows only in the journal. After this time without a result, it is taken to have stopped. */
@@ -24,9 +24,11 @@ export function classSite(path: string, allowWeaker: boolean): Site {
   let state: GradingState = { overview: null, error: null };
   let report: ReadonlyMap<string, string> | undefined;
   let timer: NodeJS.Timeout | undefined;
+  let seen: string | undefined;
+  let nextReadingMs = 0;
 
   /** Polls the journal, which may be on another machine's disk. */
-  function follow(onChange: () => void, seen?: string): void {
+  function follow(onChange: () => void): void {
     const startMs = performance.now();
     // The lock is read first, so that a run which has just ended is read with all its results.
     const lock = lockStateOf(folder.path);
@@ -34,7 +36,8 @@ export function classSite(path: string, allowWeaker: boolean): Site {
     const isSilent = Date.now() - (stats?.mtimeMs ?? 0) > SILENCE_MS_MAX;
     const hasStopped = lock === 'free' || (lock === 'unknown' && isSilent);
     const version = `${stats?.size} ${stats?.mtimeMs} ${hasStopped}`;
-    if (version !== seen) {
+    if (version !== seen && (hasStopped || startMs >= nextReadingMs)) {
+      seen = version;
       try {
         graded = readGradedClass(folder.path);
         state = gradingState(graded, { hasStopped });
@@ -43,13 +46,9 @@ export function classSite(path: string, allowWeaker: boolean): Site {
         state = { ...state, error: (error as Error).message };
       }
       onChange();
+      nextReadingMs = performance.now() + PAUSE_PER_READING * (performance.now() - startMs);
     }
-    timer = setTimeout(
-      follow,
-      Math.max(PAUSE_MS_MIN, PAUSE_PER_READING * (performance.now() - startMs)),
-      onChange,
-      version,
-    );
+    timer = setTimeout(follow, POLL_MS, onChange);
   }
 
   async function failedRun({ key, test }: { key: string; test: string }, signal: AbortSignal): Promise<GradedRun> {

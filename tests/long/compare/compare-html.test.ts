@@ -39,12 +39,16 @@ describe.skipIf(!IS_THERE)('labs compare --html, opened from its file', () => {
           ),
         );
       const own = ['kvraft', 'shardkv', 'kvraft1', 'shardkv1'];
-      const ids = await page.locator('tbody th').evaluateAll((all) => all.map((cell) => cell.firstChild?.textContent));
-      expect(ids).toEqual([...own, 'farm', 'spanner', 'cops', 'bitcoin']);
+      const names = await page
+        .locator('tbody th')
+        .evaluateAll((all) => all.map((cell) => cell.firstChild?.textContent));
+      expect(names.slice(own.length)).toEqual(['FaRM', 'Spanner', 'COPS-GT', 'Bitcoin']);
+      const [latency] = JSON.parse(await page.locator('#data').innerHTML());
+      expect(latency.labels.map((lines: string[]) => lines.join(' ').replace(' (your code)', ''))).toEqual(names);
       expect(await page.locator('tbody .own').count()).toBe(own.length);
       expect(run.stdout.match(/^\w+(?= \* )/gm)).toEqual(own);
       expect(await page.title()).toMatch(
-        /^A write takes .* µs in farm \(at one site\), and .* in bitcoin \(at 3 sites\)[.]/,
+        /^A write takes .* µs in FaRM \(at one site\), and .* in Bitcoin \(at 3 sites\)[.]/,
       );
       expect(rows.filter((row) => !row.trimEnd().endsWith('kept'))).toEqual([]);
 

@@ -1,8 +1,9 @@
-import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
+import { LOCK_NAME } from '../../../src/class/run/run-folder.ts';
 import { hasChromium, launchChromium } from '../../chromium.ts';
 import { folderWith, IDLE_RAFT, labs, raftModule, startLabs } from '../../cli/labs.ts';
 import { expectSoundLayout } from '../../ui/layout.ts';
@@ -21,9 +22,14 @@ describe.skipIf(!hasChromium('a class of 150'))('a class of 150', () => {
       seeds: 1,
       parts: { '2A': { points: 2, tests: { [TEST]: 2 } } },
     }),
-    'roster.csv': ['id,name', 'absent,', 'correct,', `thrower,${MARKUP}`, 'typo,', ...STUBS.map((id) => `${id},`)].join(
-      '\n',
-    ),
+    'roster.csv': [
+      'id,name',
+      'absent,',
+      'correct,',
+      `thrower,${MARKUP}`,
+      'typo,Díaz',
+      ...STUBS.map((id) => `${id},`),
+    ].join('\n'),
     'class/thrower/raft.ts': raftModule(
       `setTimeout(() => { throw new Error('${MARKUP}'); }, 5);\nreturn ${IDLE_RAFT};`,
     ),
@@ -31,6 +37,7 @@ describe.skipIf(!hasChromium('a class of 150'))('a class of 150', () => {
     ...Object.fromEntries(STUBS.map((id) => [`class/${id}/raft.ts`, raftModule(`return ${IDLE_RAFT};`)])),
   });
   const journalPath = join(folder, 'run', 'journal.jsonl');
+  const lockPath = join(folder, 'run', LOCK_NAME);
   let unwritten = '';
   let browser: Browser;
   let ui: OpenUi;
@@ -56,7 +63,9 @@ describe.skipIf(!hasChromium('a class of 150'))('a class of 150', () => {
   const students = () => page.getByRole('navigation', { name: 'Students' }).getByRole('link');
 
   test('the page follows the journal, and lists who has what and what needs a look', async () => {
-    await page.getByText('150 students, 149 not graded yet').waitFor();
+    await page.getByText('150 students, 149 not graded yet: grading has stopped').waitFor();
+    writeFileSync(lockPath, String(process.pid));
+    await page.getByText('150 students, 149 not graded yet', { exact: true }).waitFor();
     // A failure is in the journal long before its repeat.
     const end = unwritten.indexOf('\n', unwritten.indexOf('"status":"failed"')) + 1;
     appendFileSync(journalPath, unwritten.slice(0, end));
@@ -67,15 +76,18 @@ describe.skipIf(!hasChromium('a class of 150'))('a class of 150', () => {
     expect(await page.locator('.warning').count()).toBe(0);
     await page.keyboard.press('Escape');
     appendFileSync(journalPath, unwritten.slice(end));
+    rmSync(lockPath);
     await page.getByText('150 students, all runs are over').waitFor();
     expect(await students().count()).toBe(150);
     const tree = await page.locator('body').ariaSnapshot();
-    for (const name of ['absent missing', 'correct 2 / 2', 's100 1 failed 0 / 2'])
+    for (const name of ['absent not handed in', 'correct 2 / 2', 's100 1 failed 0 / 2'])
       expect(tree).toContain(`link "${name}"`);
     expect(await page.getByRole('list', { name: 'Reviews and remarks' }).innerText()).toMatch(
-      /^typo build error.*absent missing/s,
+      /^typo \(Díaz\) build error.*absent not handed in/s,
     );
     await expectSoundLayout(page);
+    await page.getByRole('searchbox').fill('diaz');
+    await expect.poll(() => students().allInnerTexts(), PATIENT).toEqual([expect.stringContaining('Díaz')]);
     await page.getByRole('button', { name: `${TEST} 147 students` }).click();
     await expect.poll(() => students().count(), PATIENT).toBe(147);
   });

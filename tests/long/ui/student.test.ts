@@ -73,6 +73,8 @@ describe.skipIf(!hasChromium('a day of a student'))('a day of a student', () => 
       /^vscode:\/\/file\/.*\/my%20labs\/raft.ts:1:\d+$/,
     );
     expect(await alert.innerText()).toContain('<img src=x>');
+    expect(await page.locator('.score').innerText()).toMatch(/^– \//);
+    expect(await page.locator('.tools').innerText()).not.toMatch(/(None|\d) failing/);
   });
 
   test('the first green test can be opened, and its printed lines filtered', async () => {
@@ -124,6 +126,24 @@ describe.skipIf(!hasChromium('a day of a student'))('a day of a student', () => 
     await page.keyboard.press('ArrowUp');
     await expect.poll(moment, PATIENT).not.toBe(before);
     await page.keyboard.press('e');
+  });
+
+  test('a key of the run reaches it after a click on a tab', async () => {
+    await button('now: failed').click();
+    await page.keyboard.press('p');
+    await run().locator('.code .line:focus').waitFor();
+  });
+
+  test('in a narrow window, Escape gives the keys back to the list', async () => {
+    await page.setViewportSize({ width: 700, height: 900 });
+    await button('Copy command').waitFor();
+    await page.keyboard.press('Escape');
+    // On a phone, the first Escape closes the panel of the event.
+    await page.keyboard.press('Escape');
+    await page.locator('.square.failed:focus').waitFor();
+    await page.setViewportSize({ width: 1440, height: 900 });
+    await page.keyboard.press('Enter');
+    await run().locator('.grip').waitFor();
   });
 
   test('labs explain takes the failure that the page shows', async () => {

@@ -125,6 +125,12 @@ test.each([
   expect(run.record.steps.filter(stepSearch(run, code)(search)).map(({ event }) => event)).toEqual(events);
 });
 
+test('the page’s search takes the words of a value as one phrase, if the run has that value', () => {
+  const { run, code } = runOf([{ changes: [set('"x 2 1 y"')] }, { changes: [set('"x 1 2 y"')] }]);
+  const found = (search) => run.record.steps.filter(stepSearch(run, code)(search)).map(({ event }) => event);
+  expect([found('x 1 2 y'), found('"x 1 2 y"'), found('y 1 2 x')]).toEqual([[4], [4], [3, 4]]);
+});
+
 test('a field of some shards is found by the name that a table gives it', () => {
   const shard = (index) => [['.state', `[${index}]`], { kind: 'struct', keys: ['num'], items: ['4'] }, 0];
   const { run, code } = runOf([{ writes: [shard(1), shard(3)] }]);

@@ -31,7 +31,7 @@ export function Overview({ overview, students, test: chosen, onTest }: Props) {
           shows every score and the result of every test.
         </p>
       )}
-      <h2>Reviews and remarks</h2>
+      <h2>Reviews and remarks{concerns.length > 0 && `: ${showNumber(concerns.length)}`}</h2>
       {concerns.length === 0 ? <p>Nothing so far.</p> : null}
       <ul aria-label="Reviews and remarks">
         {concerns.map(({ key, what, why }, place) => (

@@ -3,6 +3,7 @@ import type { GradingActions, GradingState, StudentView } from '../../grading-da
 import { RunFrame } from '../live/run-frame.tsx';
 import type { Server } from '../live/server.ts';
 import type { Keys } from '../live/use-keys.ts';
+import { WithCode } from '../live/with-code.tsx';
 import { capital } from '../run/format.ts';
 import { unconfirmedText } from './overview.tsx';
 
@@ -65,12 +66,20 @@ export function Student({ server, student: { key, label, group, status, notes, f
           said: {failure?.message}
         </p>
       ) : null}
-      {answer?.note === undefined ? null : <p class="warning">{capital(answer.note)}</p>}
+      {answer?.note === undefined ? null : (
+        <p class="warning">
+          <WithCode text={capital(answer.note)} />
+        </p>
+      )}
       {answer === undefined ? (
         <div class="message" role="status">
           {failure === undefined ? null : <h2>{capital(failure.message)}</h2>}
           <p>
-            {failure === undefined ? WITHOUT_FAILURE[status] : capital(error ?? 'Repeating the run in the sandbox …')}
+            {failure === undefined ? (
+              WITHOUT_FAILURE[status]
+            ) : (
+              <WithCode text={capital(error ?? 'Repeating the run in the sandbox …')} />
+            )}
           </p>
         </div>
       ) : (

@@ -4,8 +4,10 @@ import { ownersIn, Shards } from './shards.tsx';
 /** Longer texts, and lists with more items, are folded. Nothing is cut off. */
 const TEXT_MAX = 220;
 const ITEMS_MAX = 4;
+/** A list of texts stands in a row if it is at most this long. */
+const ROW_MAX = 40;
 
-/** JSON for people: a line for each field, numbers in a row, and other lists one item below the other. */
+/** JSON for people: a line for each field, numbers and short texts in a row, and other lists one item below the other. */
 export function Value({ value }: { value: Json }) {
   if (!isObject(value)) {
     return (
@@ -38,6 +40,8 @@ function Part({ value }: { value: Json }) {
   if (Array.isArray(value)) {
     if (value.length === 0) return <span class="faint">empty</span>;
     if (value.every((item) => typeof item === 'number')) return <Part value={value.join(', ')} />;
+    const row = value.every((item) => typeof item !== 'object') && value.map((item) => JSON.stringify(item)).join(', ');
+    if (row && row.length <= ROW_MAX) return <>{row}</>;
     const items = (value as readonly Json[]).map((item, place) => (
       <li key={place}>
         <Part value={item} />

@@ -1,4 +1,5 @@
 import type { Change, Problem, Status } from '../../student-data.ts';
+import { WithCode } from '../live/with-code.tsx';
 import { capital, counted } from '../run/format.ts';
 import type { StudentPage } from './page.ts';
 
@@ -42,7 +43,11 @@ export function Problems({ problems }: { problems: readonly Problem[] }) {
     <section key={place} class="problem" role="alert">
       <h2>{capital(message)}</h2>
       <Linked pieces={details} />
-      {hint === '' ? null : <p class="hint">{capital(hint)}</p>}
+      {hint === '' ? null : (
+        <p class="hint">
+          <WithCode text={capital(hint)} />
+        </p>
+      )}
     </section>
   ));
 }
