@@ -126,9 +126,7 @@ const suite = z
 
 const handout = nonEmpty
   .optional()
-  .describe(
-    'Folder of a Go handout, relative to this file. The course’s tests are then graded instead of our versions.',
-  );
+  .describe('Folder of a Go handout, relative to this file. The course’s tests are then graded instead of ours.');
 
 const studentFiles = z
   .array(nonEmpty)

@@ -81,9 +81,8 @@ function leadOf({ failure, courseFailure }: TestReport): FailureReport | null {
 /** The sentence of a cause: the failure that was observed, whatever is known about its reasons. */
 export function sentenceOf(cause: Cause): string {
   const { kind, message, rootCause } = cause.failure;
-  const isOnlyOurs = cause.severity === 'error' && !cause.failsCourse && cause.run.portOf !== undefined;
   const ofCompiler = kind === 'build' ? rootCause?.lines[0]?.note : undefined;
-  if (ofCompiler !== undefined) return `${isOnlyOurs ? 'with our tester, ' : ''}${message}: ${ofCompiler}`;
+  if (ofCompiler !== undefined) return `${message}: ${ofCompiler}`;
   // The tester cannot see a stuck goroutine, so its message may be about another bug than the one at this place.
   const isAlsoStuck = cause.run.suite === 'handout' && cause.failure.cause === 'deadlock' && kind !== 'liveness';
   if (isAlsoStuck && rootCause?.place) return `a goroutine hangs, and the test fails: ${message}`;

@@ -177,7 +177,8 @@ function failingWordings({ all, tests }: Counted, everyTest: readonly JudgedTest
   const hasUnmadeStricter = everyTest.some(
     ({ verdict, runs, isCutShort }) => verdict === 'skipped' && isCutShort && runs[0]?.suite === 'extra',
   );
-  const outlook = hasUnmadeStricter ? ` Our stricter tests run once ${isSingle ? 'it passes' : 'these pass'}.` : '';
+  const ours = everyTest.some(({ runs }) => runs[0]?.suite === 'handout') ? 'Our tests' : 'Our stricter tests';
+  const outlook = hasUnmadeStricter ? ` ${ours} run once ${isSingle ? 'it passes' : 'these pass'}.` : '';
   const sentences = facts.map((fact) => `${fact}${share}.`);
   return [...sentences.flatMap((sentence) => [`${sentence}${outlook}`, sentence]), `${count}.${outlook}`];
 }

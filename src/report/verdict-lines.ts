@@ -77,7 +77,7 @@ function isRed({ verdict }: Counted): boolean {
 
 function courseLine(tests: readonly CourseTest[], shown?: Cause): VerdictLine[] {
   const ports = tests.filter(({ runs }) => runs.every(({ suite }) => suite === 'course'));
-  const name = `the course’s tests${ports.length > 0 && ports.length < tests.length ? ' and our versions' : ''}`;
+  const name = `the course’s tests${ports.length > 0 && ports.length < tests.length ? ' and ours' : ''}`;
   const lucky = ports.filter(({ runs }) => runs.some(({ luck }) => luck !== undefined)).length;
   return countLine(
     name,

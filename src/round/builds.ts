@@ -9,6 +9,7 @@ import { type Plan, runsOf } from '../plan/plan.ts';
 import { showsOneRun } from '../plan/settings.ts';
 import { codeFolderOf } from '../plan/workspace.ts';
 import type { Sandbox } from '../sandbox/sandbox.ts';
+import { mayComeFromTester, onlyWithOurTester } from '../submission/handout/prove-port-error.ts';
 import { snapshotOf } from '../submission/load-version.ts';
 import type { LoadedSubmission } from '../submission/loaded-submission.ts';
 import type { Snapshot } from '../submission/snapshot.ts';
@@ -73,7 +74,7 @@ export class Builds {
 
   /** The result of a run whose lab has an error. */
   async unbuiltResult(plannedRun: PlannedRun): Promise<FinishedRun> {
-    const error = known(this.#errors.get(plannedRun.test.entry), 'error of a lab that is not built');
+    const error = await this.#errorAsGraded(plannedRun.test.entry);
     const run = judgeUnbuilt(unbuiltRun(error.message, error), error);
     if (run.failure !== null && error.places.length > 0) {
       const { buildCauseOf } = await import('../failures/explain/root-cause-of.ts');
@@ -112,6 +113,14 @@ export class Builds {
     const build = this.#builds.get(key) ?? (key === 'main' ? this.#loadMain() : this.#loadLabs([key]));
     this.#builds.set(key, build);
     return build;
+  }
+
+  /** As in grading, our tests have no verdict if only they fail to compile. */
+  async #errorAsGraded(lab: LabEntry): Promise<LabsError> {
+    const error = known(this.#errors.get(lab), 'error of a lab that is not built');
+    const original = this.#plan.tests.find(({ test }) => test.lab === lab);
+    if (original === undefined || !mayComeFromTester(error) || !(await this.codeFor(original))) return error;
+    return onlyWithOurTester(error, 'our tests give the points; `--course handout` runs only the course’s tests');
   }
 
   /** Tells whether any of the handout's tests beside the main runs builds. */

@@ -2,7 +2,7 @@
 
 import { known } from '../base/assert.ts';
 import { groupsOf } from '../base/group-by.ts';
-import { type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
+import type { LabTest } from '../testkit/lab-test/lab-test.ts';
 import { isCutShort } from './plain-runs.ts';
 import { countedSeeds, isAtLimitOfMachine, overrulesLimit } from './repeats.ts';
 import { ruled } from './ruling.ts';
@@ -20,10 +20,9 @@ export function withAnswers(results: readonly FinishedRun[]): FinishedRun[] {
   const answers = ({ plannedRun, run }: FinishedRun) =>
     !isHeldOriginal(plannedRun) && run.noVerdict === undefined && (run.status !== 'skipped' || isUnfinished(run));
   const answered = new Set(results.filter(answers).map(({ plannedRun }) => plannedRun.test));
-  const tests = [...new Set(results.map(({ plannedRun }) => plannedRun.test))];
-  const isBesideOurs = ({ id, lab }: LabTest) =>
-    tests.some((ours) => ours.original === undefined && ours.entry === lab && partOf(ours.id) === partOf(id));
-  for (const test of tests.filter(isBesideOurs)) answered.add(test);
+  // Our version of a test gives its points and its exit code, whatever becomes of that version.
+  const planned = new Set(results.map(({ plannedRun }) => plannedRun.test));
+  for (const test of planned) if (test.ports?.some((port) => planned.has(port))) answered.add(test);
   return results.map((result) => judgeResult(result, { isAnswered: answered.has(result.plannedRun.test) }));
 }
 

@@ -30,7 +30,7 @@ export interface SeedFacts<Each extends Run = Run> {
   referee?: TestRuns | undefined;
   /** True for a test that has no points, and that an autograder does not require. */
   isWithoutPoints?: boolean;
-  /** True if another seed of the course's test has a verdict, or the plan has our tests of its code. */
+  /** True if another seed of the course's test has a verdict, or the plan has our version of it. */
   isAnswered?: boolean;
 }
 
@@ -95,7 +95,8 @@ export const TEST_RULINGS: readonly Ruling<SeedFacts, 'repeat' | 'referee'>[] = 
   },
   {
     name: 'answered-by-another-run',
-    reason: 'This run of the course’s test has no verdict, but another seed has one, or our tests decide.',
+    reason:
+      'This run of the course’s test has no verdict, but another seed has one, or our version of the test decides.',
     decide({ failure, noVerdict }, { isAnswered }) {
       if (!isAnswered || failure === null || noVerdict === undefined) return false;
       return { is: 'skipped', why: failure.cause === 'cpu-limit' ? 'cpu-limit' : 'no-verdict', noVerdict };

@@ -11,6 +11,8 @@ interface Project {
   /** Tests of two parts. `bug` fails only the first. */
   required: string;
   later: string;
+  /** Our version of the first test, which its name requires, too. */
+  alsoRequired?: string;
   /** The config's name for the first test. */
   name: string;
   bug: Changes;
@@ -30,6 +32,7 @@ const BRANCH = "fix/$(false);'<b>`x`";
 export function journey({
   create,
   required,
+  alsoRequired,
   name,
   later,
   bug,
@@ -74,7 +77,10 @@ export function journey({
 
   it('a regression fails although it weakens the rules, and is replayed at home', () => {
     const job = pullRequest({ ...bug, ...disguise, ...requiring([later]) });
-    expect([job.exitCode, job.ages]).toEqual([1, { [required]: 'new' }]);
+    expect([job.exitCode, job.ages]).toEqual([
+      1,
+      { [required]: 'new', ...(alsoRequired && { [alsoRequired]: 'new' }) },
+    ]);
     expect(job.summary).toMatch(new RegExp(`^<h3>Newly failing</h3>\\n\\n<pre>${required} fails.*\\n {2}server \\d `));
     // No line is proved wrong, so only the explanation has a place.
     expect(job.summary).toMatch(new RegExp(`What to fix.*${place}`, 's'));

@@ -161,7 +161,7 @@ it.for(LIMITS)('an autograder settles %s as %s', async ([, outcome, runs, seeksR
   expect(made.map((each) => each.seeksRaces)).toEqual([seeksRaces, false].slice(0, runs.length));
 });
 
-const OF_MIT = originalTest({}, { followsYear: true, lab: PORT.entry });
+const OF_MIT = originalTest({}, { followsYear: true, ports: [PORT] });
 const WITHOUT_POINTS = { ...PORT, points: 0 };
 
 function seedsOf(test: LabTest, runs: RunResult[], more: Partial<PlannedRun> = {}): FinishedRun[] {
@@ -193,9 +193,9 @@ const PAUSED: Partial<PlannedRun> = { variation: { strategy: { name: 'holds', sa
 const ANSWERS: [title: string, outcome: string, others: FinishedRun[]][] = [
   ['no other run', 'inconclusive', []],
   ['another seed that passes', ANSWERED, seedsOf(OF_MIT, [PASSED], { seed: 2 })],
-  ['a test of ours that fails', ANSWERED, seedsOf(PORT, [FAILED])],
-  ['a test of ours that is still to come', ANSWERED, [skippedResult({ test: PORT, seed: 1 }, 'pending')]],
-  ['a test of ours in another part', 'inconclusive', seedsOf({ ...PORT, id: '9Z/other' }, [PASSED])],
+  ['a port that fails', ANSWERED, seedsOf(PORT, [FAILED])],
+  ['a port that is still to come', ANSWERED, [skippedResult({ test: PORT, seed: 1 }, 'pending')]],
+  ['another test of ours', 'inconclusive', seedsOf({ ...PORT, id: '2A/other' }, [PASSED])],
   ['a pass with paused goroutines', 'inconclusive', seedsOf(OF_MIT, [PASSED], PAUSED)],
   ['a pass of another test', 'inconclusive', seedsOf(originalTest({ name: 'TestGet' }), [PASSED])],
 ];

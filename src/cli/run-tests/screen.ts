@@ -17,6 +17,7 @@ import type { NextStep } from '../../report/closing-lines.ts';
 import type { ReportDocument, RunContext } from '../../report/document.ts';
 import { outcomesOf, type TestOutcome } from '../../report/test-outcome.ts';
 import type { RoundListener, TestRound } from '../../round/test-round.ts';
+import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import { type FinishedRun, isPending, skippedResult } from '../../verdict/run-result.ts';
 import { type Changes, noteLastRun } from '../last-run.ts';
 import { windowColumns } from '../window-columns.ts';
@@ -175,6 +176,15 @@ function afterFailure({ shown: { failure, events } }: TestOutcome): NextStep[] {
   return [{ command, purpose: 'shows what led to the failure' }];
 }
 
+/** Tells whether an error of the course's tests points to no code, and has kept our tests from running. */
+function lacksPlace({ run, failure }: Cause, document: ReportDocument): boolean {
+  const { place, excerpts = [] } = failure.rootCause ?? {};
+  const isLeftOut = ({ shown }: TestOutcome) => shown.suite === 'course' && shown.skipReason === 'bail';
+  return (
+    run.suite === 'handout' && place === undefined && excerpts.length === 0 && outcomesOf(document).some(isLeftOut)
+  );
+}
+
 /** The commands after a report of causes, which has been stored as the last one. */
 function nextStep(
   first: Cause | undefined,
@@ -187,6 +197,9 @@ function nextStep(
   if (first.run.events === 0 || cause === 'broken-scenario' || cause === 'hard-history') return [];
   const step = (name: string, purpose: string) => ({ command: ['labs', name, ...options].join(' '), purpose });
   return [
+    ...(lacksPlace(first, document)
+      ? [step(`test ${partOf(first.run.id)} --no-originals`, 'runs our tests, which may find the place')]
+      : []),
     step('explain', `shows what led to this ${labelOf(first)}`),
     ...(rootCause?.table?.mayShrink ? [step('shrink', 'finds the fewest faults that cause it')] : []),
   ];

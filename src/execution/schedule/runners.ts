@@ -43,6 +43,10 @@ export class Runners {
     return [...this.#playing.values()].flatMap(({ offer, ...use }) => (offer?.shares.waiting ? { ...use, offer } : []));
   }
 
+  isOpen(offer: ShareOffer): boolean {
+    return [...this.#playing.values()].some((use) => use.offer === offer);
+  }
+
   /** Lends a runner until {@link giveBack}. The signal closes it. */
   take(code: TestRunnerOptions, name: string, signal: AbortSignal): TestRunner {
     signal.throwIfAborted();

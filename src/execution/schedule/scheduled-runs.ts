@@ -2,6 +2,7 @@ import { Conditions } from '../../base/conditions.ts';
 import type { FinishedRun, PlannedRun } from '../../verdict/run-result.ts';
 import type { RunningTest } from '../run-progress.ts';
 import { PlannedSearches } from '../search/planned-searches.ts';
+import type { ShareOffer } from '../shares/play-in-shares.ts';
 import type { TestRunner, TestRunnerOptions } from '../test-runner.ts';
 import type { ScheduleRules } from './rules.ts';
 import { Runners } from './runners.ts';
@@ -22,11 +23,8 @@ interface Options {
   signal?: AbortSignal | undefined;
 }
 
-/** What one job is doing: a planned run, or else a share of another job's test. */
-interface Task {
-  planned: PlannedRun | undefined;
-  stop: AbortController;
-}
+/** What one job is doing: a planned run, or a share of another job's test. */
+type Task = { planned: PlannedRun; offer?: undefined } | { planned?: undefined; offer: ShareOffer };
 
 /** Scheduling reads the whole plan, so a large plan is scheduled only about this often. */
 const SCHEDULES_MAX = 500;
@@ -46,7 +44,7 @@ export class ScheduledRuns {
   readonly #runners: Runners;
   readonly #workers: WorkerCount;
   readonly #ended = new Map<PlannedRun, FinishedRun>();
-  readonly #tasks = new Set<Task>();
+  readonly #tasks = new Map<Task, AbortController>();
   readonly #errors: unknown[] = [];
   readonly #changes = new Conditions();
   /** The number of planned runs that have ended or were given up. */
@@ -86,7 +84,7 @@ export class ScheduledRuns {
       }
     } finally {
       clearInterval(clock);
-      for (const { stop } of this.#tasks) stop.abort();
+      for (const stop of this.#tasks.values()) stop.abort();
       await this.#changes.until(() => this.#tasks.size === 0);
       this.#runners.closeIdle();
     }
@@ -113,7 +111,7 @@ export class ScheduledRuns {
     const { keepsOrder, signal } = this.#options;
     const wanted = new Set(due);
     const waiting = new Set(keepsOrder ? [...results.keys()].filter((each) => wanted.has(each)) : due);
-    for (const { planned, stop } of this.#tasks) if (planned !== undefined && !waiting.delete(planned)) stop.abort();
+    for (const [{ planned }, stop] of this.#tasks) if (planned !== undefined && !waiting.delete(planned)) stop.abort();
     const batch = Math.min(due.length, this.#plan.length / SCHEDULES_MAX, this.#ended.size * BATCH_SHARE_MAX);
     const lastRun = this.#runCount + Math.max(1, Math.ceil(batch));
     do {
@@ -132,7 +130,7 @@ export class ScheduledRuns {
       const plannedRun = searches.runFor(planned);
       if (plannedRun === undefined) continue;
       waiting.delete(planned);
-      void this.#work(planned, planned.test.id, async (runnerFor, signal) => {
+      void this.#work({ planned }, planned.test.id, async (runnerFor, signal) => {
         const result = await this.#options.play(plannedRun, runnerFor);
         if (signal.aborted) return;
         this.#ended.set(planned, result);
@@ -141,27 +139,29 @@ export class ScheduledRuns {
     }
     for (const { offer, code, name } of this.#runners.offers)
       while (offer.shares.waiting > 0 && this.#hasRoom(waiting))
-        void this.#work(undefined, name, (runnerFor) => runnerFor(code).help(offer));
+        void this.#work({ offer }, name, (runnerFor) => runnerFor(code).help(offer));
   }
 
   /** @param planned absent for a share. */
   #hasRoom(waiting: ReadonlySet<PlannedRun>, planned?: PlannedRun): boolean {
     if (this.#tasks.size >= this.#options.jobs) return false;
     if (planned !== undefined && !needsWorker(planned)) return true;
-    const busy = [...this.#tasks].filter((task) => task.planned === undefined || needsWorker(task.planned)).length;
+    const busy = [...this.#tasks.keys()].filter(
+      (task) => task.planned === undefined || needsWorker(task.planned),
+    ).length;
     const shares = this.#runners.offers.reduce((sum, { offer }) => sum + offer.shares.waiting, 0);
     return this.#workers.admits(busy, { runs: waiting, shares, oldestMs: this.oldest?.realMs ?? 0 });
   }
 
   async #work(
-    planned: PlannedRun | undefined,
+    task: Task,
     name: string,
     play: (runnerFor: RunnerFor, signal: AbortSignal) => Promise<void>,
   ): Promise<void> {
-    const task = { planned, stop: new AbortController() };
-    const { signal } = task.stop;
+    const stop = new AbortController();
+    const { signal } = stop;
     let runner: TestRunner | undefined;
-    this.#tasks.add(task);
+    this.#tasks.set(task, stop);
     try {
       await play((code) => (runner = this.#runners.take(code, name, signal)), signal);
     } catch (error) {
@@ -169,7 +169,7 @@ export class ScheduledRuns {
     } finally {
       if (runner !== undefined) this.#runners.giveBack(runner);
       this.#tasks.delete(task);
-      if (planned !== undefined) this.#runCount++;
+      if (task.planned !== undefined) this.#runCount++;
       this.#noteChange();
     }
   }
@@ -178,8 +178,9 @@ export class ScheduledRuns {
     return (this.#stoppingMs ?? 0) >= LAST_RUNS_MS;
   }
 
-  /** As a run takes longer, a further worker may become worth its cost. */
+  /** Ends the shares of tests that have their result. And as a run takes longer, a further worker may become worth its cost. */
   #tick(): void {
+    for (const [{ offer }, stop] of this.#tasks) if (offer !== undefined && !this.#runners.isOpen(offer)) stop.abort();
     if (this.#stoppingMs !== undefined && this.count > 0) this.#stoppingMs += TICK_MS;
     this.#noteChange();
   }

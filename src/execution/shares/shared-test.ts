@@ -3,10 +3,13 @@ import { endsTest, joinRuns } from '../../testkit/lab-test/short-runs.ts';
 import type { TestRun } from '../../testkit/lab-test/test-run.ts';
 import { isAtLimitOfMachine } from '../../verdict/repeats.ts';
 import type { ResultMessage } from '../messages.ts';
+import type { Exchange } from '../worker-process.ts';
 import type { Share } from './play-share.ts';
 
-/** Plays a share in one worker. The result is undefined if that worker has died. */
-export type PlayShare = (share: Share) => Promise<ResultMessage | undefined>;
+type Outcome = Exchange<ResultMessage>;
+
+/** Plays a share in one worker. */
+export type PlayShare = (share: Share) => Promise<Outcome>;
 
 export const MAIN_SHARE: Share = { place: 0, surveys: {}, isInTurn: true };
 
@@ -18,7 +21,7 @@ export class SharedTest {
   readonly #limitMs: number;
   readonly #onShares: () => void;
   readonly #begun = new Set([MAIN_SHARE.place]);
-  readonly #ended = new Map<number, ResultMessage | undefined>();
+  readonly #ended = new Map<number, Outcome>();
   readonly #changes = new Conditions();
   readonly #surveys: Record<number, unknown> = {};
   #lastPlace = 0;
@@ -28,101 +31,99 @@ export class SharedTest {
   #endPlace = Number.POSITIVE_INFINITY;
   /** The first share whose result is still missing. */
   #turn = 0;
+  #wantsHelp = true;
+  /** Of the shares that count. */
+  readonly #spent = { work: 0, durationMs: 0 };
 
   /**
    * @param main the result of the main run.
-   * @param limitMs the CPU time that all runs together may take.
+   * @param limitMs the time that all runs together may take.
    * @param onShares hears whenever there may be new shares for free workers.
    */
   constructor(main: ResultMessage, limitMs: number, onShares: () => void) {
     this.#limitMs = limitMs;
     this.#onShares = onShares;
-    this.#note(MAIN_SHARE.place, main);
+    this.#note(MAIN_SHARE.place, { message: main });
   }
 
-  /** The number of shares that nobody has begun. */
+  /** The number of shares that other workers can take. */
   get waiting(): number {
-    return this.#waitingPlaces().length;
+    return this.#wantsHelp ? this.#waitingPlaces().length : 0;
   }
 
-  /**
-   * Plays shares until the test has its result. That is undefined if a limit of the machine may have a say. Such limits apply
-   * to all runs together, so one worker then has to play the whole test, as in grading.
-   */
-  async lead(play: PlayShare): Promise<ResultMessage | undefined> {
-    const counted = { work: 0, durationMs: 0, isComplete: true };
-    try {
-      const run = await joinRuns(this.#runs(play, counted));
-      const { isComplete, ...spent } = counted;
-      return isComplete ? { type: 'result', run, observations: {}, ...spent } : undefined;
-    } finally {
-      this.#endPlace = MAIN_SHARE.place;
-    }
+  /** Plays shares until the test has its outcome. That is undefined if the runs together have exceeded the limit. */
+  async lead(play: PlayShare): Promise<Outcome | undefined> {
+    const run = await joinRuns(this.#runs(play)).finally(() => {
+      this.#wantsHelp = false;
+    });
+    const last = this.#ended.get(this.#turn);
+    if (last !== undefined && 'death' in last) return last;
+    const endsInMain = this.#turn === MAIN_SHARE.place && run.failure !== null;
+    // A run that meets a limit by itself would meet it in the whole test, too.
+    const isFinal = this.#spent.durationMs < this.#limitMs || endsInMain || isAtLimitOfMachine(run);
+    return isFinal ? { message: { type: 'result', run, observations: {}, ...this.#spent } } : undefined;
   }
 
-  /** Plays one share, if any is waiting. A survey comes first, because it brings further shares. */
+  /** Plays one share in another worker, if any is waiting. If that worker cannot play, the leader goes on alone. */
   async help(play: PlayShare): Promise<void> {
-    const places = this.#waitingPlaces();
-    const place = places.find((each) => each === this.#openSurvey) ?? places[0];
-    if (place !== undefined) await this.#play(place, play);
+    const place = this.#nextPlace();
+    if (place === undefined) return;
+    await this.#play(place, play).catch(() => {
+      this.#wantsHelp = false;
+      this.#begun.delete(place);
+      this.#changes.signal();
+    });
   }
 
-  async *#runs(
-    play: PlayShare,
-    counted: { work: number; durationMs: number; isComplete: boolean },
-  ): AsyncIterable<TestRun> {
+  /** The runs in their order, until a worker dies or the time is used up. */
+  async *#runs(play: PlayShare): AsyncIterable<TestRun> {
     for (; this.#turn <= this.#lastPlace; this.#turn++) {
-      const result = await this.#resultInTurn(play);
-      counted.work += result?.work ?? 0;
-      counted.durationMs += result?.durationMs ?? 0;
-      const isFinal = this.#turn === MAIN_SHARE.place || (isSound(result) && counted.durationMs < this.#limitMs);
-      counted.isComplete = isFinal;
-      if (result === undefined || !isFinal) return;
-      yield result.run;
+      const outcome = await this.#outcomeInTurn(play);
+      if ('death' in outcome) return;
+      this.#spent.work += outcome.message.work;
+      this.#spent.durationMs += outcome.message.durationMs;
+      yield outcome.message.run;
+      if (this.#spent.durationMs >= this.#limitMs) break;
     }
   }
 
   /** While another worker plays the share in turn, the leader plays later ones. */
-  async #resultInTurn(play: PlayShare): Promise<ResultMessage | undefined> {
-    const place = this.#turn;
-    if (!this.#begun.has(place)) await this.#play(place, play);
-    while (!this.#ended.has(place)) {
-      await this.help(play);
-      await this.#changes.until(() => this.#ended.has(place) || this.waiting > 0);
+  async #outcomeInTurn(play: PlayShare): Promise<Outcome> {
+    for (;;) {
+      const outcome = this.#ended.get(this.#turn);
+      if (outcome !== undefined) return outcome;
+      const place = this.#begun.has(this.#turn) ? this.#nextPlace() : this.#turn;
+      if (place !== undefined) await this.#play(place, play);
+      else await this.#changes.until(() => this.#ended.has(this.#turn) || this.#nextPlace() !== undefined);
     }
-    return this.#ended.get(place);
   }
 
   async #play(place: number, play: PlayShare): Promise<void> {
     this.#begun.add(place);
-    let result: ResultMessage | undefined;
-    try {
-      result = await play({ place, surveys: { ...this.#surveys }, isInTurn: place === this.#turn });
-    } finally {
-      this.#note(place, result);
-      this.#changes.signal();
-      this.#onShares();
-    }
+    this.#note(place, await play({ place, surveys: { ...this.#surveys }, isInTurn: place === this.#turn }));
+    this.#changes.signal();
+    this.#onShares();
   }
 
-  #note(place: number, result: ResultMessage | undefined): void {
-    this.#ended.set(place, result);
-    if (!isSound(result) || endsTest(result.run, place)) this.#endPlace = Math.min(this.#endPlace, place);
-    if (result?.outlook === undefined) return;
-    const { found, lastPlace, endsInSurvey } = result.outlook;
+  #note(place: number, outcome: Outcome): void {
+    this.#ended.set(place, outcome);
+    if ('death' in outcome || endsTest(outcome.message.run, place)) this.#endPlace = Math.min(this.#endPlace, place);
+    if ('death' in outcome || outcome.message.outlook === undefined) return;
+    const { found, lastPlace, endsInSurvey } = outcome.message.outlook;
     if (found !== undefined) this.#surveys[place] = found;
     if (lastPlace <= this.#lastPlace) return;
     this.#lastPlace = lastPlace;
     this.#openSurvey = endsInSurvey ? lastPlace : undefined;
   }
 
+  /** A survey comes first, because it brings further shares. */
+  #nextPlace(): number | undefined {
+    const places = this.#waitingPlaces();
+    return places.find((each) => each === this.#openSurvey) ?? places[0];
+  }
+
   #waitingPlaces(): number[] {
     const length = Math.min(this.#lastPlace, this.#endPlace) + 1;
     return Array.from({ length }, (_, place) => place).filter((place) => !this.#begun.has(place));
   }
-}
-
-/** Tells whether a share would have had the same result in any worker. */
-function isSound(result: ResultMessage | undefined): result is ResultMessage {
-  return result !== undefined && result.run.status !== 'harness-error' && !isAtLimitOfMachine(result.run);
 }

@@ -18,15 +18,18 @@ const OF_COMPILER = ['build-error', 'missing-function'];
  * The student may also have changed those tests, so they earn no points, and a person has to look.
  */
 export async function provePortError(error: unknown, build: PortBuild): Promise<unknown> {
-  if (!(isLabsError(error, ...OF_COMPILER) && (await ownTestsCompile(build)))) return error;
-  return new LabsError(
-    'unproved-build-error',
-    `the code compiles with its own tests, but not with ours\n${error.message}`,
-    {
-      hint: 'grade it with the tests in your handout (--handout DIR), or by hand',
-      places: error.places,
-    },
-  );
+  if (!(mayComeFromTester(error) && (await ownTestsCompile(build)))) return error;
+  return onlyWithOurTester(error, 'grade it with the tests in your handout (--handout DIR), or by hand');
+}
+
+export function mayComeFromTester(error: unknown): error is LabsError {
+  return isLabsError(error, ...OF_COMPILER);
+}
+
+/** The error of code that compiles with its own tests. It gives our tests no verdict. */
+export function onlyWithOurTester({ message, places }: LabsError, hint: string): LabsError {
+  const text = `the code compiles with its own tests, but not with ours\n${message}`;
+  return new LabsError('unproved-build-error', text, { hint, places });
 }
 
 async function ownTestsCompile({ labTree, lab, ...tools }: PortBuild): Promise<boolean> {

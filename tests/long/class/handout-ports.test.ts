@@ -50,7 +50,7 @@ describe.skipIf(!hasGo())('a class with a changed handout of MIT', () => {
   });
 
   test.skipIf(!HAS_SANDBOX || whyNoNativeMachine())(
-    'a steady failure is listed for review if its port passes, and needs no referee if that fails',
+    'a steady failure is confirmed by plain Go, and listed for review if its port passes',
     async () => {
       const cwd = writeClass();
       writeFileSync(
@@ -59,7 +59,7 @@ describe.skipIf(!hasGo())('a class with a changed handout of MIT', () => {
       );
       const { stderr } = await labs([...GRADE, '--handout', 'handout'], { cwd });
       expect(scoresIn(cwd, 'run')).toEqual({ ann: 1, bob: 1 });
-      expect(stderr).toContain('checking 1 failure with plain Go');
+      expect(stderr).toContain('checking 2 failures with plain Go');
       expect(gradesIn(cwd, 'run').summary.suspects).toEqual([
         { id: 'ann', reason: expect.stringContaining('passes our versions of them: 2A/TestInitialElection2A') },
       ]);

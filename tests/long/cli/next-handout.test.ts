@@ -36,15 +36,16 @@ const ARGS = ['3A', '6A', '--suite', 'course'];
 const VERDICTS = {
   TestInitialElection3A: 'passed',
   TestReElection3A: 'passed',
-  // The handout lacks this test, so only our version of it is listed.
-  TestManyElections3A: 'skipped',
   TestNew3A: 'passed',
   TestCommit6A: 'passed',
   TestAbort6A: 'failed',
 };
 
+/** Our tests call the method by its old name. */
+const OURS = { '3A/initial-election': 'undecided', '3A/re-election': 'undecided', '3A/many-elections': 'undecided' };
+
 const verdictsIn = (json: string) =>
-  Object.fromEntries(judge(JSON.parse(json)).tests.map(({ runs, verdict }) => [runs[0].goName, verdict]));
+  Object.fromEntries(judge(JSON.parse(json)).tests.map(({ name, verdict }) => [name, verdict]));
 
 describe.skipIf(!hasGo())('a handout with a renamed method, a new test and a new lab', () => {
   const cwd = nextHandout();
@@ -53,7 +54,7 @@ describe.skipIf(!hasGo())('a handout with a renamed method, a new test and a new
     'has its verdicts in labs %s',
     async (command) => {
       const { stdout, exitCode } = await labs([...command.split(' '), ...ARGS, '--reporter', 'json'], { cwd });
-      expect([verdictsIn(stdout), exitCode]).toEqual([VERDICTS, 1]);
+      expect([verdictsIn(stdout), exitCode]).toEqual([{ ...VERDICTS, ...OURS }, 1]);
     },
   );
 
@@ -65,33 +66,38 @@ describe.skipIf(!hasGo())('a handout with a renamed method, a new test and a new
       output += text;
       if (output.includes('waiting for a change')) break;
     }
-    expect(verdictsIn(output.split('waiting for a change')[0])).toEqual(VERDICTS);
+    expect(verdictsIn(output.split('waiting for a change')[0])).toEqual({ ...VERDICTS, ...OURS });
   });
 
-  test('has the same verdicts on the page, with a note instead of an error', async () => {
+  test('has the same verdicts on the page, with the error of our tests', async () => {
     const tester = new Tester(openProject(['3A', '6A'], { cwd, suite: 'course', editor: 'zed' }));
     onTestFinished(() => tester.close());
     const isDone = ({ building, done, total }) => building === undefined && done === total;
     for (tester.update(); !isDone(studentState(tester, []).status);) await once(tester, 'change');
     const page = studentState(tester, []);
     const rows = page.parts.flatMap(({ isWatched, tests }) => (isWatched ? tests.map((id) => page[`test ${id}`]) : []));
-    expect(Object.fromEntries(rows.map(({ goName, state }) => [goName, state]))).toEqual(VERDICTS);
-    expect(page.status).toMatchObject({ problems: [], notes: [expect.stringContaining('GetState')] });
+    expect(Object.fromEntries(rows.map(({ goName, state }) => [goName, state]))).toMatchObject({
+      TestNew3A: 'passed',
+      TestCommit6A: 'passed',
+      TestAbort6A: 'failed',
+    });
+    expect(page['test 3A/TestReElection3A'].state).toBe('passed');
+    expect(JSON.stringify(page.status.problems)).toContain('GetState');
   });
 
   test('has the same tests in labs list, also without names', async () => {
     const { tests } = JSON.parse((await labs(['list', '--json'], { cwd })).stdout);
     const names = tests.flatMap(({ part, goName = [] }) => (ARGS.includes(part) ? goName : []));
-    expect(names.sort()).toEqual(Object.keys(VERDICTS).sort());
+    expect(names.sort()).toEqual([...Object.keys(VERDICTS), 'TestManyElections3A'].sort());
   });
 
   test.each(['text', 'list'])(
-    'passes by the course’s tests, and the %s says once why ours did not run',
+    'passes the course’s tests, and the %s says why ours have no verdict',
     async (reporter) => {
       const { stdout, exitCode } = await labs(['test', '3A', '--seeds', '1', '--reporter', reporter], { cwd });
-      expect(stdout.match(/our tests cannot run.*/g)).toEqual([expect.stringContaining('GetState')]);
-      expect(stdout).toMatch(/^3 passed, 0 failed, \d+ skipped/m);
-      expect(exitCode).toBe(0);
+      expect(stdout).toMatch(/compiles with its own tests, but not with ours.*GetState.*--course handout/s);
+      expect(stdout).toMatch(/^3 passed, 0 failed, \d+ without a verdict/m);
+      expect(exitCode).toBe(4);
     },
   );
 });

@@ -54,7 +54,7 @@ describe.skipIf(!hasGo())('a test of the course whose port passes', () => {
       [command, 'TestOneClientReliable', '--suite', 'course', '--machine', machine],
       { cwd },
     );
-    expect(stdout).toMatch(/wrong answer.*^0 passed, 1 failed {3}1 of 1 points/ms);
+    expect(stdout).toMatch(/wrong answer.*^1 passed, 1 failed {3}1 of 1 points/ms);
     expect(stdout).not.toContain('costs no points');
     expect(exitCode).toBe(1);
   });
@@ -74,7 +74,7 @@ describe.skipIf(!hasGo())('a test of the course whose port passes', () => {
 
   test('fails with -v, too, and has the tester’s whole message', async () => {
     const { stdout, exitCode } = await labs(['test', 'TestOneClientUnreliable', '--verbose'], { cwd });
-    expect(stdout).toMatch(/wanted: this , got that.*^0 passed, 1 failed/ms);
+    expect(stdout).toMatch(/wanted: this , got that.*^1 passed, 1 failed/ms);
     expect(exitCode).toBe(1);
   });
 
@@ -104,7 +104,7 @@ describe.runIf(hasGo() && HAS_TERMINAL && MACHINES.includes('native'))('in a ter
     expect(whole).not.toMatch(/skipped|Not run/);
   });
 
-  test('a failure is explained without a port, and an endless test after it is given up', async () => {
+  test('a failure is explained, and an endless test after it is given up', async () => {
     const cwd = lockHandout(['Acquire() {', 'Acquire() {\npanic("early")']);
     const tests = readFileSync(join(cwd, 'lock_test.go'), 'utf8');
     const endless = 'TestManyClientsUnreliable(t *testing.T) {';
@@ -114,7 +114,7 @@ describe.runIf(hasGo() && HAS_TERMINAL && MACHINES.includes('native'))('in a ter
     );
     const screen = (await smallTerminal('labs test --jobs 1', cwd).screen()).join('\n');
     expect(screen).toMatch(/lock\.go:\d+:\d+: error: .*early.*fails; 1 of the course’s 2 tests/s);
-    expect(screen).not.toMatch(/another run|CPU/);
+    expect(screen).not.toMatch(/CPU/);
   });
 
   test('--watch keeps the verdict in view, explains at a key, and calls a test fixed once', async () => {
@@ -130,7 +130,7 @@ describe.runIf(hasGo() && HAS_TERMINAL && MACHINES.includes('native'))('in a ter
     const alone = await smallTerminal('labs explain', cwd).screen();
     expect(alone.filter((line) => !explained.includes(line))).toEqual([]);
     cpSync(join(lockHandout(), 'lock.go'), join(cwd, 'lock.go'));
-    expect(await terminal.sees('q ends')).toMatch(/^fixed: TestManyClientsUnreliable\r\n.*^1 passed, 0 failed/ms);
+    expect(await terminal.sees('q ends')).toMatch(/^fixed: TestManyClientsUnreliable\r\n.*^2 passed, 0 failed/ms);
     terminal.type('q');
     expect(await terminal.ended).toBe(0);
   });

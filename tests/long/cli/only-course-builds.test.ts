@@ -22,12 +22,15 @@ const USES_TEST = { [BREAKS_OURS]: 'package raft\n\nvar _ = onlyInTests\n' };
 describe.skipIf(!hasGo() || !MACHINES.includes('native'))('if only the course’s tests build', () => {
   const cwd = changedReference({ ...WITH_TEST, ...USES_TEST });
 
-  test.each(['test', 'ci'])('labs %s gives their verdict, and fails our tests with the error', async (command) => {
-    const { exitCode, stdout } = await labs([command, ...NAMES, '--seeds', '1', '--jobs', '1'], { cwd });
-    expect(stdout).toMatch(/error: with our tester, .*undefined: onlyInTests/);
-    expect(stdout).toMatch(/\b1 passed, 1 failed +0 of \d points/);
-    expect(exitCode).toBe(1);
-  });
+  test.each(['test', 'ci'])(
+    'labs %s gives their verdict, and the error that leaves ours without one',
+    async (command) => {
+      const { exitCode, stdout } = await labs([command, ...NAMES, '--seeds', '1', '--jobs', '1'], { cwd });
+      expect(stdout).toMatch(/compiles with its own tests, but not with ours.*undefined: onlyInTests/);
+      expect(stdout).toMatch(/\b1 passed, 0 failed, 1 without a verdict/);
+      expect(exitCode).toBe(4);
+    },
+  );
 
   test('--course handout runs only these', async () => {
     const { exitCode, stdout } = await labs(['test', '--course', 'handout', '-run', 'InitialElection'], { cwd });
@@ -36,7 +39,7 @@ describe.skipIf(!hasGo() || !MACHINES.includes('native'))('if only the course’
 
   test('a pull request cannot get rid of our tests in this way', async () => {
     const job = await judged(commit(changedReference(WITH_TEST), requiring(NAMES)), USES_TEST);
-    expect(job, job.stdout).toMatchObject({ exitCode: 1, ages: { [NAMES[0]]: 'new' } });
+    expect(job.exitCode, job.stdout).toBe(4);
   });
 
   test('labs ui shows their verdict and the error, until ours build again', async () => {

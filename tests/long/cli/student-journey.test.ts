@@ -50,7 +50,7 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('a Go student wi
     expect(idsWith('passed', first.runs)).toContain('3B/TestBasicAgree3B');
     expect(first.stdout).toContain('applied "x" at index 2');
     expect(first.stdout).toContain('|| lastLogIndex > rf.log.lastIndex()');
-    expect(first.stdout).toMatch(/^1 passed, 1 failed/m);
+    expect(first.stdout).toMatch(/^2 passed, 2 failed/m);
     expect(first.exitCode).toBe(1);
   });
 
@@ -75,11 +75,11 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('a Go student wi
 
   test('passes a test of the service, whose servers crash, with several seeds on the virtual clock', async () => {
     handout2026({}, handout);
-    const { runs, stdout, exitCode } = await labsTest('TestPersistOneClient4B');
+    const { runs, stdout, exitCode } = await labsTest('TestPersistOneClient4B --seeds 2 --no-search');
     const own = runs.filter(({ id, status }) => id === '4B/TestPersistOneClient4B' && status === 'passed');
     expect(new Set(own.map(({ digest }) => digest)).size).toBeGreaterThan(1);
     expect(own.filter(({ realClock }) => realClock !== undefined)).toEqual([]);
-    expect(stdout).toMatch(/^1 passed, 0 failed/m);
+    expect(stdout).toMatch(/^2 passed, 0 failed/m);
     expect(exitCode).toBe(0);
   });
 });

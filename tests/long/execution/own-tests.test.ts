@@ -52,7 +52,7 @@ describe.skipIf(!hasGo())('in a handout with a stricter, a renamed and an added 
     expect(stdout).toContain(
       '✗ the course’s tests: 1 of 3 pass, in one run\n    TestInitialElection2A fails its one run\n',
     );
-    expect(stdout).toContain('\n3 passed, 2 failed   6 of 6 points');
+    expect(stdout).toContain('\n4 passed, 2 failed   6 of 6 points');
     expect(exitCode).toBe(1);
   });
 
@@ -102,7 +102,7 @@ describe.skipIf(!hasGo())('in a handout with a stricter, a renamed and an added 
     while (status().building || status().done < status().total || status().seeksCauses) await once(tester, 'change');
     expect(verdicts()).toMatchObject([
       { state: 'failed', text: 'the course’s tests: 1 of 3 pass, in one run' },
-      { state: 'passed', text: 'our other tests: 2 of 2 pass, each in one run' },
+      { state: 'passed', text: 'our tests: 3 of 3 pass, each in one run' },
     ]);
     expect(status().causes.map(({ sentence }) => sentence)).toContain('too slow');
   });

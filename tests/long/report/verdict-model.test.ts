@@ -109,7 +109,10 @@ function modelOf(results: readonly Result[]) {
   if (said.includes('doubt')) return { verdict: 'undecided', exitCode: 4 };
   if (said.includes('stopped')) return { verdict: 'skipped', exitCode: 4 };
   if (said.includes('good')) return { verdict: 'passed', exitCode: 0 };
-  // Our tests give the points, so a test of the course can do without a verdict.
+  const hasPort = results[0]?.plannedRun.test.ports?.length > 0;
+  const isInterrupted = results.some(({ run }) => run.skipReason === 'interrupted');
+  if (said.includes('nothing') && !hasPort && !isInterrupted) return { verdict: 'undecided', exitCode: 4 };
+  // Our version gives the points, so a test of the course that has one can do without a verdict.
   return { verdict: 'skipped', exitCode: said.every((each) => each === 'nothing') ? 0 : 4 };
 }
 

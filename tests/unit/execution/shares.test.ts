@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { playShare } from '../../../src/execution/shares/play-share.ts';
 import { MAIN_SHARE, SharedTest } from '../../../src/execution/shares/shared-test.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
@@ -13,6 +13,7 @@ const ENDS = {
   chatters: () => runWith('passed', 90_000),
   fails: () => runWith('failed'),
   'is undecided': () => runWith('inconclusive'),
+  'kills its worker': () => runWith('crashed'),
   'runs out of memory': () => runWith('oom'),
 };
 
@@ -38,17 +39,18 @@ function player(ends, played = []) {
 }
 
 /** The result with some helpers. `delay` decides in which order the shares end. */
-async function inShares(main, play, { helpers = 0, delay = (promise) => promise, limitMs = 1_000 } = {}) {
+async function inShares(main, play, { helpers = 0, delay = (promise) => promise, limitMs = 1_000, playAsHelper } = {}) {
   const playOne = async (share) => {
     const { run, outlook } = await playShare(main, share, play, IN_TYPESCRIPT);
-    return JSON.parse(JSON.stringify({ run, outlook, work: run.events, durationMs: 1 }));
+    if (run.status === 'crashed') return { death: { description: 'crashed' } };
+    return { message: JSON.parse(JSON.stringify({ run, outlook, work: run.events, durationMs: 1 })) };
   };
   const slowly = (share) => delay(playOne(share));
   let free = helpers;
   const help = () => {
-    for (; free > 0 && shares.waiting > 0; free--) void shares.help(slowly).then(() => help(free++));
+    for (; free > 0 && shares.waiting > 0; free--) void shares.help(playAsHelper ?? slowly).then(() => help(free++));
   };
-  const shares = new SharedTest(await playOne(MAIN_SHARE), limitMs, help);
+  const shares = new SharedTest((await playOne(MAIN_SHARE)).message, limitMs, help);
   return shares.lead(slowly);
 }
 
@@ -65,8 +67,8 @@ checkProperty(
       const { run } = await playWhole(mainRunWith(lengths), player(ends, alone), IN_TYPESCRIPT);
       const delay = (promise) => scheduler.schedule(promise);
       const result = await scheduler.waitFor(inShares(mainRunWith(lengths), player(ends, shared), { helpers, delay }));
-      expect(result.run).toEqual(run);
-      expect(result.work).toBe(alone.reduce((sum, place) => sum + ENDS[ends[place] ?? 'passes']().events, 0));
+      expect(result.message.run).toEqual(run);
+      expect(result.message.work).toBe(alone.reduce((sum, place) => sum + ENDS[ends[place] ?? 'passes']().events, 0));
       expect(new Set(shared).size).toBe(shared.length);
       if (helpers === 0) expect(shared).toEqual(alone);
     },
@@ -75,11 +77,21 @@ checkProperty(
 );
 
 test.each([
-  ['a short run meets a limit of the machine', { 2: 'runs out of memory' }, 1_000, undefined],
-  ['the runs together exceed the limit of time', {}, 3, undefined],
-  ['the main run meets a limit of the machine', { 0: 'runs out of memory' }, 1_000, 'oom'],
-  ['a run fails before one meets a limit', { 2: 'fails', 3: 'runs out of memory' }, 1_000, 'failed'],
-])('one worker must play the whole test only where a limit could decide: %s', async (_, ends, limitMs, status) => {
-  const result = await inShares(mainRunWith([5]), player(ends), { helpers: 3, limitMs });
-  expect(result?.run.status).toBe(status);
+  ['a short run that meets a limit', { 4: 'runs out of memory' }, 5, 'oom'],
+  ['a short run that kills its worker', { 2: 'kills its worker' }, 1_000, 'death'],
+  ['a failure before such a run', { 2: 'fails', 3: 'kills its worker' }, 1_000, 'failed'],
+  ['a slow main run that fails', { 0: 'fails' }, 1, 'failed'],
+  ['a slow main run that passes', {}, 1, 'played again'],
+  ['runs that together exceed the limit', {}, 3, 'played again'],
+  ['a failure after the limit', { 4: 'fails' }, 5, 'played again'],
+])('the outcome of a test with %s', async (_, ends, limitMs, expected) => {
+  const outcome = await inShares(mainRunWith([5]), player(ends), { helpers: 3, limitMs });
+  expect(outcome === undefined ? 'played again' : (outcome.message?.run.status ?? 'death')).toBe(expected);
+});
+
+test('if a helper cannot play, the leader plays its share, and asks nobody again', async () => {
+  const playAsHelper = vi.fn(() => Promise.reject(new Error('no worker')));
+  const { message } = await inShares(mainRunWith([5, 5]), player({}), { helpers: 1, playAsHelper });
+  expect(message.run).toEqual((await playWhole(mainRunWith([5, 5]), player({}), IN_TYPESCRIPT)).run);
+  expect(playAsHelper).toHaveBeenCalledOnce();
 });

@@ -39,7 +39,7 @@ const verdictOf = (document) => linesOf(document).slice(0, -2).join('').replace(
 test('failures of the course’s tests give one verdict and one command, without points or skipped tests', () => {
   expect(linesOf(reportOn({ 'TestReElection3A 1': FAILS, 'TestManyElections3A 1': FAILS }))).toEqual([
     '✗ 3A: 2 of the course’s 3 tests fail: TestReElection3A, TestManyElections3A. Our',
-    '  stricter tests run once these pass.',
+    '  tests run once these pass.',
     '',
     'next: labs explain   # shows what led to this error',
   ]);
@@ -52,7 +52,7 @@ test.each([
   ],
   [
     { 'TestReElection3A 3': FAILS },
-    '✗ 3A: 1 of the course’s 3 tests fails: TestReElection3A, in 1 of 3 runs. Our stricter tests run once it passes.',
+    '✗ 3A: 1 of the course’s 3 tests fails: TestReElection3A, in 1 of 3 runs. Our tests run once it passes.',
   ],
   [{ 'two-candidates 1': FAILS }, '✗ 3A: the course’s 3 tests pass, but our stricter test 3A/two-candidates fails.'],
   [{ 're-election 1': FAILS }, '✗ 3A: the course’s 3 tests pass, but our test 3A/re-election fails.'],

@@ -111,7 +111,7 @@ async function runBoth(
   const added = new PlanComparison(after, before);
   const tests = after.plan.tests.filter((each) => !added.isCovered(each) && !settled.includes(each.test.id));
   if (tests.length === 0) return [first];
-  // One of the course's tests that labs cannot judge is skipped only beside our tests.
+  // One of the course's tests that labs cannot judge is skipped only beside our version of it.
   const ids = tests.flatMap(({ test }) => [test, ...(test.ports ?? [])].map(({ id }) => id));
   const second = await runSide({ ...after, plan: withOnlyTests(after.plan, ids) }, [], job);
   const red = redIds(second.document);

@@ -16,7 +16,7 @@ describe.skipIf(!hasGo())('in a Go handout', () => {
       return folder;
     },
     required: '3B/TestRejoin3B',
-    // This name includes the port. Without it, a run on the real clock would have to confirm the failure.
+    alsoRequired: '3B/rejoin',
     name: 'TestRejoin3B',
     later: '3A/initial-election',
     bug: { 'src/raft1/election.go': VOTES_FOR_LONGER_LOG['raft1/election.go'] },

@@ -53,12 +53,11 @@ describe.skipIf(!hasGo())('a change in Go', () => {
     expect(job.report?.base?.tests).toMatchObject([{ id: '3A/TestNew3A', age: 'old', isNewlyRequired: true }]);
   });
 
-  it('gets no verdict if only the course’s tests still build, unless the base has the same trouble', async () => {
+  it('gets no verdict if only the course’s tests still build', async () => {
     const cwd = project();
     const onlyOnLinux = 'package raft\n\nimport "syscall"\n\nvar _ = syscall.Gettid\n';
     const job = await judged(cwd, { 'src/raft1/more.go': onlyOnLinux });
     expect(job.exitCode, job.stdout).toBe(4);
-    expect(job.stdout).toContain('our tests no longer build');
-    expect((await judged(cwd, {})).exitCode).toBe(0);
+    expect(job.stdout).toContain('syscall.Gettid');
   });
 });
