@@ -48,6 +48,8 @@ export interface TestView {
   isScenario?: true;
   /** Present for the search of a part, which is in no tally of tests. */
   isSearch?: true;
+  /** Present for a test of the handout. Only its seed can be changed. */
+  isOriginal?: true;
   /** The name that the terminal uses, too. */
   name: string;
   /** The name in the course's Go suite, which the filter also accepts. */

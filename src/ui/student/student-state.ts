@@ -131,6 +131,7 @@ function testView(row: Row, { project: { config }, running, grid, building }: Te
     isExtra: test.isExtra,
     ...(isScenario(test) && { isScenario: true }),
     ...(isSearch(test) && { isSearch: true }),
+    ...(test.kind === 'original' && { isOriginal: true }),
     name: plannedName((row.own ?? row).test),
     goName: test.courseName,
     own: row.own?.test.id,

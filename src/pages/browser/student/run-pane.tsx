@@ -2,6 +2,7 @@ import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { RunName, RunRequest, RunView, Status, Tab, TestView } from '../../student-data.ts';
 import { RunFrame } from '../live/run-frame.tsx';
 import type { Asked } from '../live/server.ts';
+import { WithCode } from '../live/with-code.tsx';
 import { asSentences, capital } from '../run/format.ts';
 import type { RunControl } from '../run/run-control.ts';
 import { useAddedPrints } from './added-prints.tsx';
@@ -63,7 +64,9 @@ export function RunPane({
       </RunBar>
       {build === undefined ? <Problems problems={status.problems} /> : null}
       {build !== undefined && own.error !== undefined && isSame(own.last?.request, shown.request) ? (
-        <p class="warning">{own.error}</p>
+        <p class="warning">
+          <WithCode text={capital(own.error)} />
+        </p>
       ) : null}
       <WhatIf key={keyOf(plannedRun)} page={page} views={{ ...views }} build={build} />
       <div aria-live="polite">
@@ -126,7 +129,13 @@ interface RunProps {
 function Run({ page, tab, asked: { answer, last, error }, printed, onDrawn }: RunProps) {
   // The run stays in view while the student is in the middle of an edit that does not build.
   if (last === undefined || (error !== undefined && !isSame(last.request, tab.request))) {
-    return <p class="message">{error ?? 'Running …'}</p>;
+    return (
+      <div class="message">
+        <p>
+          <WithCode text={capital(error ?? 'Running …')} />
+        </p>
+      </div>
+    );
   }
   const { page: path, failure } = last.answer;
   const isWaiting = answer === undefined && error === undefined;

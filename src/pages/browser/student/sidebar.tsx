@@ -83,12 +83,16 @@ function Score({ page }: { page: StudentPage }) {
         </p>
       </div>
       <p class="score" title="Points of the enabled parts">
-        <b>{score.earned ?? '–'}</b> / {score.points} <span class="hidden">points</span>
+        <b>{(page.tests.some(hasRun) && score.earned) || '–'}</b> / {score.points} <span class="hidden">points</span>
         {score.bonus && ` + ${score.bonus} bonus`}
       </p>
       {status.done < status.total && <progress aria-label="Runs" max={status.total} value={status.done} />}
     </div>
   );
+}
+
+function hasRun({ seeds }: TestView): boolean {
+  return seeds.some(({ state }) => state !== 'open');
 }
 
 interface PartProps {
@@ -105,7 +109,8 @@ function Part({ page, part, isListed, isSearched }: PartProps) {
   const plannedRun = page.plannedRun.value;
   const isAwake = isWatched && waits === undefined;
   const isOpen = isSearched || (choice ?? (isAwake || (plannedRun?.test.startsWith(`${id}/`) ?? false)));
-  const hasRun = tests.some(({ seeds }) => seeds.some(({ state }) => state !== 'open'));
+  // A part that is switched off will not catch up, so its points mean nothing unless all its tests have run.
+  const hasPoints = isWatched ? tests.some(hasRun) : tests.every((test) => test.isSearch || hasRun(test));
   if (!tests.some(isListed)) return null;
   return (
     <section class={`part ${isAwake ? '' : 'asleep'}`}>
@@ -127,7 +132,7 @@ function Part({ page, part, isListed, isSearched }: PartProps) {
           <i />
         </button>
         <small>
-          {(hasRun && score.earned) || '–'}/{score.points} <span class="hidden">points</span>
+          {(hasPoints && score.earned) || '–'}/{score.points} <span class="hidden">points</span>
           {score.bonus && ` + ${score.bonus} bonus`}
         </small>
       </div>

@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { FaultView, RunRequest, RunView } from '../../student-data.ts';
-import { counted, formatMoment } from '../run/format.ts';
+import { WithCode } from '../live/with-code.tsx';
+import { capital, counted, formatMoment } from '../run/format.ts';
 import { keyOf, type StudentPage } from './page.ts';
 
 const SERVERS = [3, 5, 7];
@@ -28,6 +29,22 @@ export function WhatIf({ page, views, build }: Props) {
   const isAsking = page.isAsking.value;
   useEffect(() => box.current?.querySelector('button')?.focus(), [isAsking]);
   if (!isAsking) return null;
+
+  const moreSeeds = (
+    <button type="button" onClick={() => page.server.tell('moreSeeds', test)}>
+      100 more seeds
+    </button>
+  );
+  if (page.test(test)?.isOriginal) {
+    return (
+      <section class="what-if" aria-label="What if" ref={box}>
+        <span class="group">{moreSeeds}</span>
+        <p class="faint">
+          This is the course’s own test, so only its seed can change. Our tests can also be varied and shrunk.
+        </p>
+      </section>
+    );
+  }
 
   const [plain, view] = [views[keyOf({ test, seed })], views[keyOf(request)]];
   const omitted = variation.omittedFaults ?? [];
@@ -67,9 +84,7 @@ export function WhatIf({ page, views, build }: Props) {
           />
         ) : null}
         <span class="group">
-          <button type="button" onClick={() => page.server.tell('moreSeeds', test)}>
-            100 more seeds
-          </button>
+          {moreSeeds}
           <button
             type="button"
             disabled={view?.state !== 'failed' && !isSearching}
@@ -79,7 +94,11 @@ export function WhatIf({ page, views, build }: Props) {
           </button>
         </span>
       </div>
-      {smallest.error === undefined ? null : <p class="faint">{smallest.error}</p>}
+      {smallest.error === undefined ? null : (
+        <p class="faint">
+          <WithCode text={capital(smallest.error)} />
+        </p>
+      )}
       {faults.length > 0 && <Faults faults={faults} omitted={omitted} onToggle={toggleFault} />}
       {faults.length === 0 && view !== undefined && (
         <p class="faint">
