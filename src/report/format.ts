@@ -1,5 +1,10 @@
 import type { ReportDocument } from './document.ts';
-import type { StubbedLab } from './stubs.ts';
+
+/** A lab whose code is still the stub: the ids of its tests, and a sentence that says where to start. */
+export interface StubbedLab {
+  ids: readonly string[];
+  note: string;
+}
 
 /**
  * Facts that a report needs besides the results. They are read once, at the edge of the program, so that the same

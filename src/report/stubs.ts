@@ -1,11 +1,6 @@
 import { keepTests } from './combine-documents.ts';
 import type { ReportDocument } from './document.ts';
-
-/** A lab whose code is still the stub: the ids of its tests, and a sentence that says where to start. */
-export interface StubbedLab {
-  ids: readonly string[];
-  note: string;
-}
+import type { StubbedLab } from './format.ts';
 
 /**
  * Separates the labs that are not begun from the rest of a report, because their failures would only say so at length.

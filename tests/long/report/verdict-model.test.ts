@@ -109,7 +109,7 @@ function modelOf(results: readonly Result[]) {
   if (said.includes('doubt')) return { verdict: 'undecided', exitCode: 4 };
   if (said.includes('stopped')) return { verdict: 'skipped', exitCode: 4 };
   if (said.includes('good')) return { verdict: 'passed', exitCode: 0 };
-  const hasPort = results[0]?.plannedRun.test.ports?.length > 0;
+  const hasPort = results.some(({ plannedRun }) => plannedRun.test.ports?.length);
   const isInterrupted = results.some(({ run }) => run.skipReason === 'interrupted');
   if (said.includes('nothing') && !hasPort && !isInterrupted) return { verdict: 'undecided', exitCode: 4 };
   // Our version gives the points, so a test of the course that has one can do without a verdict.

@@ -22,14 +22,14 @@ export const OURS = withSearchRuns(
 );
 
 /** The rules of `labs test` in a pipe, and in a terminal. */
-export const PIPE = {
+export const PIPE: ScheduleRules = {
   addsSeeds: 'to failing',
   seeksLuck: true,
   endsAtLimits: true,
   skipsStalls: true,
 };
 /** The same with `--search`. */
-export const SEARCHING = { ...PIPE, addsSeeds: 'to all' };
+export const SEARCHING: ScheduleRules = { ...PIPE, addsSeeds: 'to all' };
 export const TERMINAL: ScheduleRules = { ...PIPE, stopsAt: 'course' };
 
 export const COURSE_NAMES = ['TestInitialElection3A', 'TestReElection3A', 'TestManyElections3A'];

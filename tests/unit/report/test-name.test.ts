@@ -13,7 +13,13 @@ const PORT = { id: '2B/backup', goName: 'TestBackup2B', suite: 'course' };
 
 test.each([
   ['a port by itself', PORT, '2B/backup', '', ' [TestBackup2B]'],
-  ['a port beside its original', { ...PORT, portOf: '2B/TestBackup2B' }, '2B/backup', ' [TestBackup2B]', ' [TestBackup2B]'],
+  [
+    'a port beside its original',
+    { ...PORT, portOf: '2B/TestBackup2B' },
+    '2B/backup',
+    ' [TestBackup2B]',
+    ' [TestBackup2B]',
+  ],
   [
     'an original',
     { ...PORT, id: '2B/TestBackup2B', suite: 'handout' },
