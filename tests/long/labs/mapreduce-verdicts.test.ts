@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { reExecution, sequentialEquivalence } from '../../../src/contract/mapreduce.ts';
 import { byCoursePages } from '../../by-course-pages.ts';
 import { runLab } from '../../unit/mapreduce/small-submission.ts';
+import { playExample } from '../testkit/observations/example.ts';
 
 /** The result of each test: `passed`, or the broken property. */
 async function verdicts(changes: Record<string, string>, ids?: readonly string[]): Promise<Record<string, string>> {
@@ -201,6 +202,11 @@ test('an output that changes is told as what happened to the file', async () => 
     mr-out-0 stays as worker 0 completed it at 22039 ms, with its 40 lines
     worker 3 removed mr-out-0"
   `);
+});
+
+test('a wrong line of the output comes with its file, and with the worker that wrote that file last', async () => {
+  const { noticed } = await playExample('M14');
+  expect(noticed[0].actual).toMatch(/\n'A \d+' is in mr-out-\d+; worker \d was the last to write that file, at \d+ ms/);
 });
 
 test('a failure tells the whole explanation', async () => {

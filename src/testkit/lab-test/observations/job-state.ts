@@ -171,7 +171,8 @@ export function showDifference(difference: Difference): string {
       const { count, example } = difference[what] ?? {};
       const shown = `'${example?.slice(0, SHOWN_CHARS)}'`;
       if (count === undefined) return [];
-      return count === 1 ? `1 line is ${what}: ${shown}` : `${count} lines are ${what}: ${shown}, …`;
+      if (count === 1) return `1 line is ${what}: ${shown}`;
+      return `${count} ${what === 'wrong' && difference.missing ? '' : 'lines '}are ${what}: ${shown}, …`;
     })
     .join('; ');
   return difference.file === undefined ? counts : `${counts}\n${showFile(difference.file)}`;
