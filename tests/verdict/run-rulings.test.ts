@@ -58,7 +58,7 @@ describe('a failure under a fault that the course never has', () => {
 
   it('is a warning about the waived rule if the seed passes without that fault only because of a waiver', async () => {
     const waived = {
-      ...known(ended('failed', naming(electionSafety)).failure, 'failure'),
+      ...known(ended('failed', naming(electionSafety)).failure ?? undefined, 'failure'),
       reason: 'waived',
       key: 'k',
     } as const;
