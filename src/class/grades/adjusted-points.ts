@@ -151,10 +151,15 @@ export function lossesOf(grade: SubmissionGrade): Loss[] {
   ];
 }
 
+/** Tells whether no run has decided the tests of a loss. */
+export function lacksVerdict({ kind }: Pick<Loss, 'kind'>): boolean {
+  return kind === 'undecided' || kind === 'unrun' || kind === 'absent';
+}
+
 /** `−2`, `+0.5` or `0`. While there is no score, neither a test without a verdict nor a late penalty has a known cost. */
 export function changeText({ kind, points }: Pick<Loss, 'kind' | 'points'>, grade: SubmissionGrade): string {
   if (kind === 'outdated') return '?';
-  if (['undecided', 'unrun', 'absent'].includes(kind) && grade.status !== 'graded') return '?';
+  if (lacksVerdict({ kind }) && grade.status !== 'graded') return '?';
   if (kind === 'late' && grade.score === null && grade.late?.factor !== 1) return '?';
   return `${points > 0 ? '−' : points < 0 ? '+' : ''}${showNumber(Math.abs(points), 2)}`;
 }

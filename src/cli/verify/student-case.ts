@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { known } from '../../base/assert.ts';
 import { shownPath } from '../../base/paths.ts';
 import { shownLine, shownText } from '../../base/shown-text.ts';
-import { adjustmentLines, lossesOf } from '../../class/grades/adjusted-points.ts';
+import { adjustmentLines, lacksVerdict, lossesOf } from '../../class/grades/adjusted-points.ts';
 import { markOfGrade } from '../../class/grades/bonus.ts';
 import type { SubmissionGrade } from '../../class/grades/class-document.ts';
 import { gradeSubmission } from '../../class/grades/submission-grade.ts';
@@ -118,7 +118,7 @@ function factLines(
 /** The reasons that a sealed run has stored for each lost point. */
 function storedReasons(grade: SubmissionGrade, folder: RunFolder): string[] {
   const failures = folder.readJournal().sealedFailures.filter((each) => each.submissionDigest === grade.digest);
-  const lost = lossesOf(grade).flatMap(({ kind, tests }) => (kind === 'undecided' ? [] : tests));
+  const lost = lossesOf(grade).flatMap((loss) => (lacksVerdict(loss) ? [] : loss.tests));
   return lost.flatMap(({ test, run, headline, facts }) => {
     const hidden = run?.failure?.kind === HIDDEN ? failures.find(({ testId }) => testId === test.id) : undefined;
     const told = hidden ? [DO_NOT_PASS_ON, hidden.message] : accountText({ headline, facts }).split('\n');
