@@ -1,14 +1,12 @@
 import { didYouMean } from '../base/suggest.ts';
 import { ALL_LABS, noUncaughtError } from '../contract/all-labs.ts';
-import { isAmong } from '../contract/contract.ts';
 import type { LabRecord } from '../labs/lab-record.ts';
 import { contractsOf, LABS } from '../labs/registry.ts';
 import type { Problem } from './resolve-config.ts';
 
 /** Code that breaks one of the other rules of all labs leaves no run that could go on. */
 function isWaivable(id: string): boolean {
-  const rule = ALL_LABS.rules.find((each) => each.id === id);
-  return rule === undefined || isAmong(rule, [noUncaughtError.id]);
+  return id === noUncaughtError.id || !ALL_LABS.rules.some((rule) => rule.id === id);
 }
 
 /** The mistakes in a config's `waive`. */
