@@ -100,7 +100,7 @@ describe.skipIf(!hasGo())('MapReduce in Go', () => {
     const cwd = changedReference({ 'mr/worker.go': ['runReduce(next, reducef)', `${skip}; runReduce(next, reducef)`] });
     const { stdout } = await labs(['test', '1/crash-in-write', '--course', '2022', '--seeds', '1'], { cwd });
     expect(stdout).toContain('the coordinator did not exit, although the job’s output is complete');
-    expect(stdout).not.toMatch(/does not reassign|not reassigned/);
+    expect(stdout).not.toMatch(/does not reassign|no other worker started/);
   });
 
   test('if a coordinator lets idle workers block, the story is that of the first task that it never reassigns', async () => {
