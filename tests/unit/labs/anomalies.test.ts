@@ -42,6 +42,15 @@ test.each([
   expect(ANOMALIES_OF_HISTORIES[name].isShownBy({ shown: all, all })).toBe(true);
 });
 
+test.each([
+  ['the key has a later version', [put('a', 0), put('b', 1), put('c', 1, 'ErrVersion')]],
+  ['the key has an earlier version', [put('a', 0), put('c', 2, 'ErrVersion')]],
+  ['the key does not exist', [put('c', 1, 'ErrNoKey'), put('a', 0)]],
+])('a rejection is not wrong if %s, although a get is', (_, operations) => {
+  const all = inTurn(...operations, found('never written', 7));
+  expect(ANOMALIES_OF_HISTORIES['wrong-refusal'].isShownBy({ shown: all, all })).toBe(false);
+});
+
 /** Overlapping operations on one key with results that may be anything. A write may never return. */
 function randomHistory(random: RandomStream, draw) {
   const count = random.int(2, 6);

@@ -66,9 +66,19 @@ function isRecorded({ input, output, callAt, returnAt }: Shown, call: Call, drif
   return abridged(versionedResult(found)) === JSON.stringify(output);
 }
 
-/** A record that has cut a text refutes no anomaly. A lecturer's lab may show no operations, and have another model. */
+/** The key of a call as JSON; undefined if the record has cut the key itself. */
+function keyOf({ args }: Call): string | undefined {
+  return /^\[("(?:[^"\\]|\\.)*")/.exec(args)?.[1];
+}
+
+/**
+ * A record that has cut a text of the same key refutes no anomaly. A lecturer's lab may show no operations, and have
+ * another model.
+ */
 function showsAnomaly(anomaly: AnomalyName, calls: readonly Call[], shownCalls: ReadonlySet<Call>): boolean {
-  const own = calls.filter(({ method }) => ['get', 'put', 'append'].includes(method));
+  const shownKeys = new Set([...shownCalls].map(keyOf));
+  const mayShareKey = (key: string | undefined) => key === undefined || shownKeys.has(key);
+  const own = calls.filter((call) => ['get', 'put', 'append'].includes(call.method) && mayShareKey(keyOf(call)));
   if (shownCalls.size === 0 || own.some(({ args, result = '' }) => isCut(args) || isCut(result))) return true;
   const accesses = own.map(accessOf);
   const shown = accesses.filter((_, at) => shownCalls.has(own[at]!));

@@ -74,6 +74,23 @@ function needsUncreated(accesses: Accesses, found: Access): boolean {
   );
 }
 
+/** False if the key has not reached a version when a put returns, or has left it for good before the put is called. */
+function mayHaveVersion(accesses: Accesses, put: Access, version: number): boolean {
+  const others = othersOf(accesses, put);
+  const reaches = (other: Access) => versionLeft(other) === version && !precedes(put, other);
+  const replaces = (other: Access) => other.output === 'OK' && versionLeft(other) > version && precedes(other, put);
+  const stillFinds = (other: Access) => versionFound(other) === version && !precedes(other, put);
+  return (version === 0 || others.some(reaches)) && (!others.some(replaces) || others.some(stillFinds));
+}
+
+/** Tells whether a put was rejected while the key may have been in a state that demands another answer. */
+function mayBeWrongRefusal(accesses: Accesses, put: Access): boolean {
+  const version = Number(put.input.version);
+  if (put.output === 'ErrVersion') return mayHaveVersion(accesses, put, version) || mayHaveVersion(accesses, put, 0);
+  const createsKey = (other: Access) => versionLeft(other) > 0 && !precedes(put, other);
+  return put.output === 'ErrNoKey' && (version === 0 || othersOf(accesses, put).some(createsKey));
+}
+
 export const ANOMALIES_OF_HISTORIES = {
   'no-order': {
     message: 'the history of the clients’ operations is not linearizable',
@@ -226,7 +243,8 @@ export const ANOMALIES_OF_HISTORIES = {
   'wrong-refusal': {
     message: 'a put was rejected with an error that does not fit the key’s state',
     expected: 'OK if the version matches, ErrNoKey if the key does not exist, and otherwise ErrVersion',
-    isShownBy: ({ shown, all }) => shown.some(isRejected) && !isLinearizable(all),
+    isShownBy: (accesses) =>
+      accesses.shown.some((put) => mayBeWrongRefusal(accesses, put)) && !isLinearizable(accesses.all),
   },
   'refused-or-stale': {
     message: 'a put was rejected, but a get shows the key still at the put’s version',
