@@ -13,7 +13,7 @@ import { raisedAt, showScenarioLine } from '../testkit/lab-test/user-scenario.ts
 import { type Cause, labelOf, sentenceOf } from './causes.ts';
 import type { FailureReport } from './document.ts';
 import { LAST_START } from './excerpt-paragraphs.ts';
-import { findingWords, metInText } from './findings.ts';
+import { metInText, pointsWords } from './findings.ts';
 import { failsWithHolds } from './judgement.ts';
 import { type Fact, factsIn, unlistedRule } from './losses.ts';
 import { placeText } from './place-text.ts';
@@ -211,7 +211,7 @@ export function causeRows(cause: Cause): Fact[] {
     hint: rootCause?.rule ?? hint,
     ...(cause.severity === 'error'
       ? { [labelOf(cause) === 'note' ? 'tests' : 'fails']: failsText(cause) }
-      : { test: metInText(cause.tests), points: `none are lost: ${findingWords(cause.failure)}` }),
+      : { test: metInText(cause.tests), points: pointsWords(cause.failure) }),
   });
 }
 

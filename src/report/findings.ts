@@ -9,7 +9,7 @@ export interface MetFinding {
   run: TestReport;
 }
 
-/** The reason why a finding costs no points. Reports for people call every finding a warning. */
+/** The reason why a finding fails no test. Reports for people call every finding a warning. */
 const FINDING_WORDS: Readonly<Record<FindingReason, string>> = {
   'further check': 'the course’s tests do not check this',
   'later part': 'a later part of the lab will check this',
@@ -27,6 +27,21 @@ const FINDING_WORDS: Readonly<Record<FindingReason, string>> = {
 
 export function findingWords({ reason, rule }: { reason: FindingReason; rule?: string | null }): string {
   return `${FINDING_WORDS[reason]}${reason === 'waived' && rule ? ` (${rule})` : ''}`;
+}
+
+/** An unsent field is reported only for a failed run, and may be why it has failed. */
+function costsNoPoints({ reason }: { reason: FindingReason }): boolean {
+  return reason !== 'unsent field';
+}
+
+/** The text of a warning's row about points. */
+export function pointsWords(finding: Parameters<typeof findingWords>[0]): string {
+  return `${costsNoPoints(finding) ? 'none are lost: ' : ''}${findingWords(finding)}`;
+}
+
+/** `2A/re-election (costs no points)`, for the heading of a warning in that test. */
+export function warnedTest(id: string, finding: { reason: FindingReason }): string {
+  return costsNoPoints(finding) ? `${id} (costs no points)` : id;
 }
 
 /** One bug may break several rules. */

@@ -39,9 +39,7 @@ export const gradescope: ReportFormat = {
       ...(verdicts === undefined ? [] : [verdictsText(verdicts, facts.isGo)]),
       ...(note === undefined ? [] : [note]),
       ...(late === undefined ? [] : [late.text]),
-      ...warningsOf(shown.parts.flatMap(({ tests }) => tests)).map(
-        (each) => `\nWARNING (costs no points): ${accountText(each)}`,
-      ),
+      ...warningsOf(shown.parts.flatMap(({ tests }) => tests)).map((each) => `\nWARNING: ${accountText(each)}`),
     ];
     // Every student sees the leaderboard.
     const leaderboard = measuresOf(shown).map((measure) => ({

@@ -88,6 +88,15 @@ test.each([
   expect(warningsOf([{ ...first, findings }])).toHaveLength(count);
 });
 
+test('the warning about an unsent field does not say that no points are lost', () => {
+  const grade = gradeOf({ fate: fails });
+  const [run] = grade.report.parts[0].tests;
+  run.findings = [{ ...run.failure, rule: undefined, reason: 'unsent field', key: 'unsent' }];
+  const page = submissionPage(grade, classOf([]));
+  expect(page).toContain('code that needs the value may');
+  expect(page).not.toMatch(/none are lost|costs? no points/);
+});
+
 test.each([true, false])('nothing that is sent with a mark has a guess (a line is proved: %s)', (isProved) => {
   const document = classOf([{ id: 'ann', fate: fails }]);
   const [grade] = document.submissions;
