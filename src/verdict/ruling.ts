@@ -6,8 +6,8 @@ import { EMPTY_RUN, type RunResult, type SkipReason, type Uncounted } from './ru
 /** What a ruling makes of a run. */
 export type Decision =
   | Outcome
-  /** The run passes, and its failure becomes this finding. */
-  | { is: 'warning'; finding: Finding }
+  /** The run passes, and its failure becomes these findings. */
+  | { is: 'warning'; findings: readonly Finding[] }
   /** The run passes, because other runs decide its test. */
   | { is: 'uncounted'; why: Uncounted }
   /** No points are given or taken, unless another seed or our tests decide. */
@@ -57,7 +57,7 @@ function decided(run: Ruled, decision: Exclude<Decision, Outcome>): Ruled & Part
   const passed = { ...run, status: 'passed', failure: null } as const;
   switch (decision.is) {
     case 'warning':
-      return { ...passed, findings: [...(run.findings ?? []), decision.finding] };
+      return { ...passed, findings: [...(run.findings ?? []), ...decision.findings] };
     case 'uncounted':
       return { ...passed, uncounted: decision.why };
     case 'unanswered': {

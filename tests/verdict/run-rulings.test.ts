@@ -10,6 +10,7 @@ import type { LabTest } from '../../src/testkit/lab-test/lab-test.ts';
 import { SIMULATED_CALLS } from '../../src/testkit/lab-test/lacking-calls.ts';
 import { OUR_CODE_WORKS } from '../../src/testkit/lab-test/our-panic.ts';
 import type { RunFailure } from '../../src/testkit/lab-test/test-run.ts';
+import { worded } from '../../src/testkit/lab-test/worded.ts';
 import { withCourseStatus } from '../../src/verdict/course-status.ts';
 import type { PlannedRun, RunResult } from '../../src/verdict/run-result.ts';
 import { judgeRun, type PlayRun, RUN_RULINGS } from '../../src/verdict/run-rulings.ts';
@@ -56,14 +57,21 @@ describe('a failure under a fault that the course never has', () => {
     expect(run.findings?.map(({ reason }) => reason)).toEqual(outcome === EXCUSED ? ['advice'] : undefined);
   });
 
-  it('is a warning about the waived rule if the seed passes without that fault only because of a waiver', async () => {
+  it.each<[string, Partial<RunFailure>, string[]]>([
+    ['the same rule', naming(electionSafety), ['waived']],
+    ['another rule', {}, ['advice', 'waived']],
+  ])('has the warning of its repeat if that passes only because %s is waived', async (_, first, reasons) => {
+    const seen = { ...naming(electionSafety), message: 'two servers lead' };
     const waived = {
-      ...known(ended('failed', naming(electionSafety)).failure ?? undefined, 'failure'),
+      ...known(ended('failed', seen).failure ?? undefined, 'failure'),
+      evidence: [{ event: 7, node: 0, role: 'mistake', text: 'server 0 leads' }],
       reason: 'waived',
       key: 'k',
     } as const;
-    const run = await judgeRun(OURS, ended('failed', {}, SLOW_CLOCK), async () => ({ ...PASSED, findings: [waived] }));
-    expect([outcomeOf(run), run.findings]).toMatchObject([EXCUSED, [{ reason: 'waived', rule: electionSafety.id }]]);
+    const failed = ended('failed', first, SLOW_CLOCK);
+    const run = await judgeRun(OURS, failed, async () => ({ ...PASSED, findings: [waived] }));
+    expect([outcomeOf(run), run.findings?.map(({ reason }) => reason)]).toEqual([EXCUSED, reasons]);
+    expect(run.findings?.at(-1)).toMatchObject({ ...seen, evidence: [] });
   });
 
   it('stays a warning in the search if the repeat runs out of events, since such a run never counts', async () => {
@@ -100,7 +108,7 @@ describe('a hang under faults that its test has not declared', () => {
       return repeat;
     });
     expect(outcomeOf(run)).toBe(outcome);
-    expect(run.failure?.actual ?? run.findings?.[0]?.conditions).toContain(
+    expect(run.failure ? worded(run.failure).actual : run.findings?.[0]?.conditions).toContain(
       outcome === LEFT_OPEN ? '' : HANG.hangsUnder,
     );
   });

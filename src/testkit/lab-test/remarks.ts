@@ -127,6 +127,16 @@ const REMARKS = {
     stack,
   }),
 
+  // Rulings. `failure` is the message of a repeat.
+  'waived-in-vain': () => ({ text: 'your course has waived this rule, but the test could not go on' }),
+  'fails-without-unusual-faults': ({ failure }: { failure: string }) => ({
+    text: `without the unusual faults, the test fails too: ${failure}`,
+  }),
+  'goes-on-after-faults': () => ({ text: 'the code went on once labs had ended the faults' }),
+  'fails-after-faults': ({ faults, failure }: { faults: string; failure: string }) => ({
+    text: `labs ended the faults (${faults}) and waited once more, but the test still failed: ${failure}`,
+  }),
+
   // What further runs have shown
   'harmful-race': ({ ms, at, token, failure }: { ms: number; at: string; token: string; failure: string }) => ({
     text: `with the accesses in the other order (a pause of ${showNumber(ms)} ms before ${at}), ${token} fails: ${failure}`,
