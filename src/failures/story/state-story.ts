@@ -3,7 +3,7 @@ import type { Evidence } from '../../testkit/lab-test/failure.ts';
 import { isFirstBoot, type RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
-import { nameOf, showCall } from '../record/describe-step.ts';
+import { describeStep, nameOf, showCall } from '../record/describe-step.ts';
 import { describeStateChange, type StateDifference, stateChangesOf } from '../record/shown-states.ts';
 import { keyEventOf, leavesOf, type Story, type StoryRow } from './story.ts';
 
@@ -25,7 +25,7 @@ export function stateStory(run: RecordedRun, code: ParsedCode | undefined, check
     .slice(0, CHANGES_MAX)
     .map((each) => stateChangeRow(run, code, each, each === step ? `, ${ending}` : ''));
   const own = changes.find(({ event }) => event === step.event);
-  const seen = checked.text.slice(`${run.name(step.node)} `.length);
+  const seen = checked.clause ?? describeStep(run, step).text;
   const last = own ?? { event: step.event, node: step.node, text: `${seen}, ${ending}` };
   const earlier = changes.filter((row) => row !== own);
   const ofNode = changes.filter(({ node }) => node === step.node);

@@ -45,8 +45,8 @@ export function hangTableOf(
   const others = [...(ofRaft.length > 0 ? ofRaft : serverWaits(run).slice(0, 1)), ...waits.filter(isLeftOver)];
   const names = [step.node, ...series.map(({ last }) => last.to)].map((node) => run.name(node));
   const isNear = (clause: string) => Number(names.some((name) => clause.includes(name)));
-  const clauses = failure.faults?.split('; ') ?? (run.record.original ? absentServers(run) : ['none in force']);
-  const faults = clauses.sort((a, b) => isNear(b) - isNear(a)).join('; ');
+  const clauses = failure.faultsInForce ?? (run.record.original ? absentServers(run) : ['none in force']);
+  const faults = clauses.toSorted((a, b) => isNear(b) - isNear(a)).join('; ');
   const rows = [
     ...series.map(ofSeries),
     ...(faults === '' ? [] : [{ event: lastFault(run) || step.event, who: 'faults', text: faults }]),

@@ -10,7 +10,7 @@ import type { RunFailure } from './test-run.ts';
  */
 export function worded<Failure extends RunFailure>(failure: Failure): Failure {
   const { remarks: _, usualCauses: __, ...values } = failure;
-  const { unsentField, thrown, stuck, observation, ...rest } = values;
+  const { unsentField, thrown, stuck, observation, faultsInForce, ...rest } = values;
   const remarks = toldRemarks(failure);
   const textsOf = (isSummary: Remark['isSummary']) =>
     remarks.flatMap((remark) => (remark.isSummary === isSummary ? remark.text : []));
