@@ -149,7 +149,7 @@ describe('labs list', () => {
                                                    checks: a server votes for at most one candidate in a term, even across restarts (Raft §5.2)
                                                    faults: two candidates request the vote of a third server, whose clock is slow, in the same terms; the losing candidate’s RequestVote RPCs are delivered again 8 s later; a candidate’s RequestVote is delayed until the voter is in a later term
         2A/one-voter                            1  duplicate and delayed votes from one server do not add up to a majority  [stricter]
-                                                   checks: a server that cannot reach a majority does not become leader (Raft §5.2)
+                                                   checks: a leader needs votes from a majority in its own term (Raft §5.2)
                                                    faults: partitions; delayed or duplicated messages; skewed clocks
         2A/swarm                                1  elections under random network faults  [stricter]
                                                    checks: at most one leader is elected in a term (Raft §5.2)
