@@ -1,6 +1,7 @@
-import { basename, join, relative, sep } from 'node:path';
+import { basename, join, posix, relative, sep } from 'node:path';
 import { LabsError } from '../base/errors.ts';
 import { folderTree } from './folder-tree.ts';
+import { entryCalled } from './lab-entries.ts';
 import type { Sign } from './submission.ts';
 
 /** The search for the code among the files of a folder or an upload. `labs test` and `labs grade` share it. */
@@ -29,7 +30,31 @@ export function handoutsAmong(paths: Iterable<string>): string[] {
   return [...new Set(folders)].sort();
 }
 
-/** The same for a folder on the disk. The paths are absolute. */
+/**
+ * The copies that matter when some labs are graded: the outermost, which is the one that counts, and those that hold one of the labs.
+ *
+ * @param labs absent: all.
+ */
+export function handoutsFor(paths: readonly string[], labs: readonly string[] | undefined): string[] {
+  const handouts = handoutsAmong(paths);
+  const packages = labs?.map(packagesOf);
+  // A lab that is not one of ours may be in any folder.
+  if (packages === undefined || packages.some(({ length }) => length === 0)) return handouts;
+  const topOf = (handout: string) => (handout === '.' ? '' : handout);
+  const outermost = Math.min(...handouts.map(topOf).map(depthOf));
+  const folders = new Set(paths.map((path) => posix.dirname(path)));
+  const holdsLab = (handout: string) =>
+    packages.flat().some((name) => ['.', 'src'].some((root) => folders.has(posix.join(handout, root, name))));
+  return handouts.filter((handout) => depthOf(topOf(handout)) === outermost || holdsLab(handout));
+}
+
+/** The folders that a lab has had in MIT's handouts. */
+function packagesOf(lab: string): string[] {
+  const { until2024, since2025 } = entryCalled(lab)?.go ?? {};
+  return [until2024, since2025].flatMap((each) => each?.folder ?? []);
+}
+
+/** The copies of the handout below a folder on the disk. The paths are absolute. */
 export function handoutsBelow(folder: string): string[] {
   const wayTo = (path: string) => relative(folder, path).replaceAll(sep, '/');
   const { files } = folderTree(

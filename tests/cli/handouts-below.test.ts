@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { handoutsAmong } from '../../src/submission/code-folders.ts';
+import { handoutsAmong, handoutsFor } from '../../src/submission/code-folders.ts';
 import { labs } from './in-process.ts';
 import { folderWith } from './labs.ts';
 
@@ -29,4 +29,18 @@ test('a handout below another counts, but neither a backup of one package nor a 
     '.',
     'finished',
   ]);
+});
+
+test.each([
+  [['raft'], ['.']],
+  [['mapreduce'], ['.', 'src/lab1']],
+  [
+    ['raft', 'kvappend'],
+    ['.', 'src/lab1'],
+  ],
+  [['a lecturer’s lab'], ['.', 'src/lab1']],
+  [undefined, ['.', 'src/lab1']],
+])('if the labs %j are graded, the handouts %j matter', (graded, handouts) => {
+  const inner = ['go.mod', 'mr/worker.go', 'kvsrv/server.go'].map((path) => `src/lab1/${path}`);
+  expect(handoutsFor(['src/go.mod', 'src/raft/raft.go', ...inner], graded)).toEqual(handouts);
 });

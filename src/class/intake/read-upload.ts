@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { firstNames } from '../../base/first-names.ts';
-import { handoutsAmong } from '../../submission/code-folders.ts';
+import { handoutsFor } from '../../submission/code-folders.ts';
 import { LAB_ENTRIES } from '../../submission/lab-entries.ts';
 import type { Sign } from '../../submission/submission.ts';
 import { absentCodeIn, listsSubmodules, neededAbove, PROSE } from './absent-code.ts';
@@ -103,7 +103,7 @@ async function findCode(
       'the submission looks like a learning platform’s class download; if so, pass it to `labs grade`',
     );
   }
-  const handouts = handoutsAmong(all.files.keys());
+  const handouts = handoutsFor([...all.files.keys()], labs);
   const several = handouts.length > 1 && { handouts: told(handouts) };
   const own = layout && findStudentFiles(all.files, layout);
   if (own !== undefined) {
