@@ -1,3 +1,5 @@
+import type { Rpc } from '../../harness/network/rpc.ts';
+import { EVENT, type NodeEvent } from '../../harness/nodes/protocol.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
 import type { World } from '../../harness/world.ts';
@@ -21,6 +23,8 @@ export class ProcessLog implements Observer {
   readonly endings: Ending[] = [];
   readonly #world: World;
   readonly #waiting = new Map<SimNode, (() => void)[]>();
+  /** Process → the number of its RPCs that have failed or are still in progress. */
+  readonly #unanswered = new Map<SimNode, number>();
   #onExit: (ending: Ending) => void = () => {};
   /** The first process that ends by itself, at the moment when it does. */
   readonly firstExit = new Promise<Ending>((resolve) => {
@@ -39,6 +43,19 @@ export class ProcessLog implements Observer {
   ended(process: SimNode): Promise<void> {
     if (this.endingOf(process) !== undefined) return Promise.resolve();
     return new Promise((resolve) => this.#waiting.set(process, [...(this.#waiting.get(process) ?? []), resolve]));
+  }
+
+  /** Tells whether a process has sent an RPC whose reply it has not got. */
+  lacksReply(process: SimNode): boolean {
+    return (this.#unanswered.get(process) ?? 0) > 0;
+  }
+
+  onSend({ from }: Rpc): void {
+    this.#unanswered.set(from, (this.#unanswered.get(from) ?? 0) + 1);
+  }
+
+  onStepEnd(process: SimNode, { kind, detail }: NodeEvent): void {
+    if (kind === EVENT.reply && detail === 1) this.#unanswered.set(process, (this.#unanswered.get(process) ?? 0) - 1);
   }
 
   onStop(process: SimNode): void {

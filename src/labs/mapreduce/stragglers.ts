@@ -11,7 +11,11 @@ type Steps = (context: { cluster: MapReduceCluster }) => Promise<void>;
 export async function untilReassigned(cluster: MapReduceCluster, call: TaskCall): Promise<void> {
   const patienceMs = call.beginMs + REASSIGNED_MS - cluster.world.nowMs;
   await Promise.race([cluster.tasks.until(() => isReassigned(cluster, call)), cluster.sleep(patienceMs)]);
-  if (!isReassigned(cluster, call)) failNotReassigned(cluster, call);
+  if (isReassigned(cluster, call)) return;
+  const exit = cluster.processes.endings.findLast(({ exitCode }) => exitCode !== undefined);
+  // The coordinator cannot reassign a task if the workers that were free have exited.
+  if (exit !== undefined && cluster.coordinator.isAlive && !hasFreeWorker(cluster)) cluster.failForExit(exit);
+  failNotReassigned(cluster, call);
 }
 
 /** For steps that wait for a task's second run. If they hang, the failure names the stalled task that was never reassigned. */
@@ -24,6 +28,10 @@ export function needingReassignment(steps: Steps): Steps {
       if (stalled === undefined || hasLostWorker || isReassigned(cluster, stalled)) throw error;
       failNotReassigned(cluster, stalled);
     });
+}
+
+function hasFreeWorker({ workers, tasks }: MapReduceCluster): boolean {
+  return workers.some((worker) => worker.isAlive && !tasks.running.some((call) => call.worker === worker));
 }
 
 function isReassigned({ tasks }: MapReduceCluster, { kind, name, worker }: TaskCall): boolean {

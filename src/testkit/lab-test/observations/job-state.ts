@@ -208,9 +208,11 @@ export function showProgress({ unmapped, lastMap, reduced, output }: Progress): 
         : `${lastMap.node} was the last to start on '${open}', at ${Math.round(lastMap.beginMs)} ms, and ${TASK_STATES[lastMap.state]}`;
     return `${length} ${length === 1 ? 'file was' : 'files were'} not mapped; ${last}`;
   }
-  if (reduced < keys) return `all files were mapped, and ${keys - reduced} of ${keys} keys not reduced`;
+  // The test sees the application's functions return, but not whether a task stores and reports their results.
+  const returned = 'the map function had returned for all files, and the reduce function for';
+  if (reduced < keys) return `${returned} ${reduced} of ${keys} keys`;
   const difference = showDifference(output);
-  return `all files were mapped and all keys reduced${difference && `, but in the output ${difference}`}`;
+  return `${returned} all keys${difference && `, but in the output ${difference}`}`;
 }
 
 export function isProgress(run: RecordedRun, progress: Progress, moment: Moment): boolean {

@@ -26,7 +26,7 @@ import {
 import { kind, type NodeName, seconds } from './kind.ts';
 import { ROUNDING_MS, stepsOf } from './queries.ts';
 
-/** A process that has ended itself with an error. */
+/** A process that has ended itself with an error, or while the job still needed it. */
 export interface ErrorExit {
   node: NodeName;
   atMs: number;
