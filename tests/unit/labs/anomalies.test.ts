@@ -37,6 +37,8 @@ test.each(Object.entries(ANOMALIES_OF_HISTORIES))(
 test.each([
   ['overwritten', inTurn(write('put', 'a'), write('put', 'b'), get('a'))],
   ['lost-put', inTurn(put('a', 0), found('', 0))],
+  ['maybe-without-effect', inTurn(put('a', 0), put('b', 1, 'ErrMaybe'), put('c', 2, 'ErrVersion'))],
+  ['maybe-without-effect', inTurn(put('a', 0, 'ErrMaybe'), put('b', 0, 'ErrMaybe'), found('b', 1))],
   ['own-text', inTurn(write('append', 'a', 'a'))],
 ])('a history that is rare among the random ones shows the anomaly %s', (name, all) => {
   expect(ANOMALIES_OF_HISTORIES[name].isShownBy({ shown: all, all })).toBe(true);
@@ -49,6 +51,14 @@ test.each([
 ])('a rejection is not wrong if %s, although a get is', (_, operations) => {
   const all = inTurn(...operations, found('never written', 7));
   expect(ANOMALIES_OF_HISTORIES['wrong-refusal'].isShownBy({ shown: all, all })).toBe(false);
+});
+
+test.each([
+  ['OK', 'an acknowledged put is missing'],
+  ['ErrMaybe', 'a get returned a stale value'],
+])('if the value of a put that returned %s is gone for good, %s', (answer, message) => {
+  const all = inTurn(put('a', 0), put('b', 1, answer), found('b', 2), found('a', 1), found('a', 1));
+  expect(() => expectVersionsLinearizable(all)).toThrow(message);
 });
 
 /** Overlapping operations on one key with results that may be anything. A write may never return. */

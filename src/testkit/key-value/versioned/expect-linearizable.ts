@@ -86,22 +86,19 @@ function explain(operations: readonly VersionedOperation[], { anomaly, culprits 
   const named = BY_CHECKER[anomaly] ?? 'no-order';
   if (named !== 'stale') return named;
   const last = culprits.at(-1) ?? -1;
-  if (isLostForGood(operations, last)) return 'lost-put';
+  if (undoesPut(operations, last) && isLostForGood(operations, last)) return 'lost-put';
   const output = operations[last]?.output;
   return output === 'ErrNoKey' || (typeof output === 'object' && output.version === 0) ? 'missing-key' : 'stale';
 }
 
-/** Tells whether a put has succeeded with a version that an acknowledged put had left behind. ErrMaybe shows neither. */
+/** Tells whether a get or a successful put has found a version that an acknowledged put had left behind. ErrMaybe shows neither. */
 function undoesPut(operations: readonly VersionedOperation[], place: number): boolean {
   const { input: later, output, callAt } = known(operations[place], `operation ${place}`);
-  if (later.op !== 'put' || output !== 'OK') return false;
+  if (later.op === 'put' && output !== 'OK') return false;
+  const found = later.op === 'put' ? later.version : versionOf(output);
   return operations.some(
     ({ input, output, returnAt = Number.POSITIVE_INFINITY }) =>
-      input.op === 'put' &&
-      input.key === later.key &&
-      output === 'OK' &&
-      returnAt < callAt &&
-      input.version >= later.version,
+      input.op === 'put' && input.key === later.key && output === 'OK' && returnAt < callAt && input.version >= found,
   );
 }
 

@@ -91,6 +91,19 @@ function mayBeWrongRefusal(accesses: Accesses, put: Access): boolean {
   return put.output === 'ErrNoKey' && (version === 0 || othersOf(accesses, put).some(createsKey));
 }
 
+/**
+ * Tells whether an operation shows the key still at a put's version. It may have found that version, have been refused for a
+ * later one, or be a later put for the same version whose value a get has returned.
+ */
+function showsUnchanged(accesses: Accesses, other: Access, put: Access): boolean {
+  if (versionFound(other) === put.input.version) return true;
+  const isRefused = other.output === 'ErrVersion' && versionLeft(other) > versionLeft(put);
+  const readsIt = (get: Access) => versionRead(get) === versionLeft(put) && valueLeft(get) === valueLeft(other);
+  const hasWon =
+    other.input.version === put.input.version && precedes(put, other) && othersOf(accesses, other).some(readsIt);
+  return (isRefused || hasWon) && !isLinearizable(accesses.all);
+}
+
 export const ANOMALIES_OF_HISTORIES = {
   'no-order': {
     message: 'the history of the clients’ operations is not linearizable',
@@ -258,7 +271,7 @@ export const ANOMALIES_OF_HISTORIES = {
     isShownBy: (accesses) =>
       hasPair(
         accesses,
-        (put, other) => put.output === 'ErrMaybe' && versionFound(other) === put.input.version && !precedes(other, put),
+        (put, other) => put.output === 'ErrMaybe' && !precedes(other, put) && showsUnchanged(accesses, other, put),
       ),
   },
 } satisfies Record<string, Anomaly>;
