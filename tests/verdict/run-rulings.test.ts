@@ -118,6 +118,30 @@ describe('a hang under faults that its test has not declared', () => {
   });
 });
 
+const CRASH = ended('crashed', { stack: '    at MakeClerk (client.go:47)' }, { hasShiftedCounters: true });
+const OF_SHIFT = 'inconclusive by shifted-counter';
+
+const UNSHIFTED: [title: string, outcome: string, repeat: RunResult][] = [
+  ['passes', OF_SHIFT, PASSED],
+  ['fails a check', OF_SHIFT, ended('failed')],
+  ['crashes elsewhere', OF_SHIFT, ended('crashed', { stack: '    at apply (server.go:9)' })],
+  ['crashes in the same place', 'crashed', CRASH],
+];
+
+describe('a crash after labs has shifted a package counter', () => {
+  it.each(UNSHIFTED)('if the seed %s without the shift, is judged as %s', async (_, outcome, repeat) => {
+    const run = await judgeRun(OURS, CRASH, async ({ variation }) => {
+      expect(variation).toEqual({ keepsCounters: true });
+      return repeat;
+    });
+    expect(outcomeOf(run)).toBe(outcome);
+  });
+
+  it('is no pass in the search', async () => {
+    expect(outcomeOf(await judgeRun(SEARCH, CRASH, async () => PASSED))).toBe(OF_SHIFT);
+  });
+});
+
 const DELAYED = parseToken(COURSE, '2A/re-election@1~priorities.1');
 const OF_STAFF: PlannedRun = { test: originalTest(), seed: 1 };
 const OF_MIT: PlannedRun = { test: originalTest({}, { followsYear: true }), seed: 1 };
@@ -175,7 +199,7 @@ it.each(SINGLE_RUNS)('%s is judged as %s', async (_, outcome, plannedRun, run) =
 });
 
 it('every ruling on a run has a row', () => {
-  const outcomes = [...REPEATS, ...SECOND_WAITS, ...SINGLE_RUNS].map(([, outcome]) => outcome);
+  const outcomes = [...REPEATS, ...SECOND_WAITS, ...UNSHIFTED, ...SINGLE_RUNS].map(([, outcome]) => outcome);
   expect(withoutRow(RUN_RULINGS, outcomes)).toEqual([]);
 });
 

@@ -36,6 +36,8 @@ const PLACE_IN_COPY = /(?<=\.go:\d+(?::\d+)?)\[[^[\]]+\.go:[\d:]+\]/g;
 
 const LOOKUP_AT_IMPORT = /\.go:\d+:\d+: (?:module lookup disabled|reading file:)/;
 
+export const DOES_NOT_COMPILE = 'the submission does not compile';
+
 /** The error of a build that fails only here. It costs no points. */
 export async function lackOfOurs(
   build: FailedBuild,
@@ -156,13 +158,9 @@ export function explainBuildError(build: FailedBuild): LabsError {
   if (mismatch !== undefined) return mismatch;
   const [, one, other] = /found packages (\S+ \(\S+\)) and (\S+ \(\S+\))/.exec(output) ?? [];
   if (one !== undefined) {
-    return new LabsError(
-      'build-error',
-      `the submission does not compile: one folder has the packages ${one} and ${other}`,
-      {
-        hint: 'move the file that does not belong to the lab into a folder of its own',
-      },
-    );
+    return new LabsError('build-error', `${DOES_NOT_COMPILE}: one folder has the packages ${one} and ${other}`, {
+      hint: 'move the file that does not belong to the lab into a folder of its own',
+    });
   }
   // Our code is in files of its own, and in calls that are put into the student's lines.
   const isOurs = (line: string) => /(^|[/\\])labs_\w+\.go:\d|\blabs(Observe|Saved)/.test(line);
@@ -177,7 +175,7 @@ export function explainBuildError(build: FailedBuild): LabsError {
       places: placesOf(lines.slice(0, 1)),
     });
   }
-  return new LabsError('build-error', `the submission does not compile\n\n${lines.slice(0, LINES_MAX).join('\n')}`, {
+  return new LabsError('build-error', `${DOES_NOT_COMPILE}\n\n${lines.slice(0, LINES_MAX).join('\n')}`, {
     hint: HINTS.find(([pattern]) => pattern.test(output))?.[1] ?? 'fix the first error; the others may follow from it',
     places: placesOf(lines),
   });

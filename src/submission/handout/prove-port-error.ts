@@ -1,5 +1,6 @@
 import { join, relative } from 'node:path';
 import { isLabsError, LabsError } from '../../base/errors.ts';
+import { DOES_NOT_COMPILE } from '../go/build-error.ts';
 import { folderOf, type LabTree } from '../go/go-target.ts';
 import { Originals, type OriginalsRequest } from '../go/go-test/originals.ts';
 import { doesNotCompile } from '../go/probe.ts';
@@ -28,7 +29,8 @@ export function mayComeFromTester(error: unknown): error is LabsError {
 
 /** The error of code that compiles with its own tests. It gives our tests no verdict. */
 export function onlyWithOurTester({ message, places }: LabsError, hint: string): LabsError {
-  const text = `the code compiles with its own tests, but not with ours\n${message}`;
+  const details = message.replace(new RegExp(`^${DOES_NOT_COMPILE}:?\\s*`), '');
+  const text = `the code compiles with its own tests, but not with ours\n${details}`;
   return new LabsError('unproved-build-error', text, { hint, places });
 }
 

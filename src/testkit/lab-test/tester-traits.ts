@@ -72,8 +72,9 @@ const TOLD = [
   'skipsOldCommands',
 ] as const;
 
-/** A bit for each of these in which a year differs from 2022. */
-export function traitBits(year?: number): number {
+/** A bit for each of these in which a year differs from 2022, and then one for a variation's `keepsCounters`. */
+export function traitBits(year?: number, keepsCounters = false): number {
   const [own, usual] = [testerTraits(year), testerTraits(2022)];
-  return TOLD.reduce((bits, name, place) => bits | (Number(own[name] !== usual[name]) << place), 0);
+  const flags = [...TOLD.map((name) => own[name] !== usual[name]), keepsCounters];
+  return flags.reduce((bits, flag, place) => bits | (Number(flag) << place), 0);
 }

@@ -27,6 +27,7 @@ describe.skipIf(!hasGo() || !MACHINES.includes('native'))('if only the course’
     async (command) => {
       const { exitCode, stdout } = await labs([command, ...NAMES, '--seeds', '1', '--jobs', '1'], { cwd });
       expect(stdout).toMatch(/compiles with its own tests, but not with ours.*undefined: onlyInTests/);
+      expect(stdout).not.toContain('the submission does not compile');
       expect(stdout).toMatch(/\b1 passed, 0 failed, 1 without a verdict/);
       expect(exitCode).toBe(4);
     },

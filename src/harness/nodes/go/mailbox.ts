@@ -1,4 +1,5 @@
 import { RandomStream } from '../../../base/random.ts';
+import { NOTICE_LEVEL, SHIFTED_COUNTER } from '../diagnostic.ts';
 import { NOTE } from '../effects/format.ts';
 import type { GoInstance } from './go-instance.ts';
 
@@ -48,6 +49,8 @@ export const FIELD = {
   traits: 23,
   /** 1: the program shows its state to invariants. */
   showsState: 24,
+  /** 1: the program has moved a package counter into a range of its own, and the host has not yet told of it. */
+  isShifted: 25,
 } as const;
 
 /** Fields of the mailbox have eight bytes, of which the lower four are used. */
@@ -98,6 +101,13 @@ export class Mailbox {
     // Without a length nothing is written into a buffer that goes on for more than 2 GB.
     if (c !== '') this.#instance.bytes.write(c, at, c.length, 'latin1');
     if (d !== '') this.#instance.bytes.write(d, at + c.length, d.length, 'latin1');
+  }
+
+  /** The note that the program has moved a package counter; empty if it has not done so since the last call. */
+  takeShiftNotice(): string {
+    if (this.read(FIELD.isShifted) === 0) return '';
+    this.write(FIELD.isShifted, 0);
+    return `${NOTE.log}0\t${NOTICE_LEVEL}\t${JSON.stringify(SHIFTED_COUNTER)}\n`;
   }
 
   /**

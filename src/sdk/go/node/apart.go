@@ -48,6 +48,10 @@ func goOnAlone(number int, seed int64) {
 }
 
 func advance(counter interface{}, by int) {
+	if KeepsCounters.Holds() {
+		return
+	}
+	box.isShifted = 1
 	v := reflect.ValueOf(counter).Elem()
 	if v.Kind() == reflect.Struct && v.Type().PkgPath() == "sync/atomic" {
 		number := v.Field(v.NumField() - 1)

@@ -10,3 +10,6 @@ func noteLacks() {
 		current.Observe("lacks", Quote(what))
 	}
 }
+
+// Lacks tells the harness of something else that the program needs, so that a later failure has no verdict.
+func Lacks(what string) { syscall.LabsLacks(what) }

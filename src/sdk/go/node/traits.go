@@ -20,6 +20,7 @@ const (
 	ReadsApplyChEarly
 	InstallsWithoutAsking
 	SkipsOldCommands
+	KeepsCounters
 )
 
 // Holds may already be asked while the submission's packages are initialized.

@@ -142,11 +142,31 @@ func (e *editor) observeRaft(file *ast.File, constructor string) {
 	for _, function := range functionsOf(file) {
 		names := parameters(function)
 		if function.Name.Name == constructor && function.Recv == nil && len(names) >= 4 {
-			e.insert(function.Body.Lbrace+1, fmt.Sprintf(" %s = labsObserve(%s, %s); ", names[3], names[2], names[3]))
+			persister, applyCh := observedArguments(function)
+			e.insert(function.Body.Lbrace+1, fmt.Sprintf(" %s = labsObserve(%s, %[1]s); ", applyCh, persister))
 		}
 		if function.Name.Name == "Snapshot" && function.Recv != nil && len(names) == 2 {
 			e.insert(function.Body.Lbrace+1, fmt.Sprintf(" labsObserveSnapshot(%s, %s); ", names[0], names[1]))
 		}
 	}
 	e.awaitService(file)
+}
+
+// observedArguments finds the persister and applyCh among the parameters of Raft's constructor by their types. If a type has an
+// unknown name, the hand-out's position counts.
+func observedArguments(constructor *ast.FuncDecl) (persister, applyCh string) {
+	var persisters, channels []string
+	for _, field := range constructor.Type.Params.List {
+		for _, name := range field.Names {
+			if star, ok := field.Type.(*ast.StarExpr); ok && lastName(star.X) == "Persister" {
+				persisters = append(persisters, name.Name)
+			} else if lastName(field.Type) == "Persister" {
+				persisters = append(persisters, "labsPersisterIn("+name.Name+")")
+			} else if channel, ok := field.Type.(*ast.ChanType); ok && lastName(channel.Value) == "ApplyMsg" {
+				channels = append(channels, name.Name)
+			}
+		}
+	}
+	names := parameters(constructor)
+	return append(persisters, names[2])[0], append(channels, names[3])[0]
 }

@@ -1,0 +1,74 @@
+import { cpSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { packagePath } from '../../../src/base/package-path.ts';
+import { type Changes, changedReference, resultIn } from '../../go/changed-reference.ts';
+import { hasGo } from '../../go/has-go.ts';
+import { testOnlyPorts } from '../../go/only-ports.ts';
+
+testOnlyPorts();
+
+/** `Make` takes a name before the persister, which it knows only by an interface. */
+const withOtherMake = (persister: string): Changes => ({
+  'raft/disk/disk.go': 'package disk\n\ntype Persister interface{ RaftStateSize() int }\n',
+  'raft/raft.go': [
+    'import (',
+    'import (\n"6.824/raft/disk"',
+    'persister *Persister, applyCh chan ApplyMsg) *Raft {',
+    'name string, given disk.Persister, applyCh chan ApplyMsg) *Raft {\npersister := given.(*Persister)',
+  ],
+  'rsm/rsm.go': ['raft.Make(servers, me, persister,', `raft.Make(servers, me, "", ${persister},`],
+});
+
+/** Each server takes a number from a counter, and panics unless the condition holds. */
+const withNumberedServers = (condition: string): Changes => ({
+  'kvraft/number.go': `package kvraft
+
+var next int
+
+func takeNumber() int { next++; return next }
+
+func check(number int) {
+	if !(${condition}) {
+		panic("invalid number")
+	}
+}
+`,
+  'kvraft/server.go': ['replica := rsm.', 'check(takeNumber())\nreplica := rsm.'],
+});
+
+describe.skipIf(!hasGo())('an unusual design in Go', () => {
+  test.each([
+    ['until 2024', 'raft', '2022'],
+    ['since 2025', 'kvsrv1', '2025'],
+  ] as const)('passes if MapReduce of the layout %s imports %s', async (layout, name, year) => {
+    const src = changedReference({ 'mr/debug.go': `package mr\n\nimport _ "6.824/${name}"\n` }, layout);
+    cpSync(packagePath('reference', 'go', 'src', 'mr'), join(src, 'mr'), { recursive: true });
+    expect((await resultIn(src, ['1/wc', '--course', year])).status).toBe('passed');
+  });
+
+  test('passes with an interface for MIT’s Call, and with other parameters of Make', async () => {
+    const end = `package raft
+
+import "6.824/labrpc"
+
+var _ interface{ Call(string, interface{}, interface{}) bool } = &labrpc.ClientEnd{}
+`;
+    const src = changedReference({ ...withOtherMake('persister'), 'raft/end.go': end });
+    expect((await resultIn(src, ['3B/snapshot-rpc'])).status).toBe('passed');
+  });
+
+  test('has no verdict if Make gets a wrapper in place of the persister', async () => {
+    const src = changedReference(withOtherMake('struct{ *raft.Persister }{persister}'));
+    const { status, failure } = await resultIn(src, ['3B/snapshot-rpc']);
+    expect([status, failure?.message]).toEqual(['inconclusive', expect.stringContaining('another kind of Persister')]);
+  });
+
+  test.each([
+    ['has no verdict if it crashes only with our large ids', 'number < 1024', 'inconclusive'],
+    ['fails if it crashes with its own ids, too', 'number < 0', 'crashed'],
+  ])('%s', async (_, condition, expected) => {
+    const { status, failure } = await resultIn(changedReference(withNumberedServers(condition)), ['3A/basic']);
+    expect([status, failure?.message]).toEqual([expected, expect.stringContaining('invalid number')]);
+  });
+});
