@@ -116,9 +116,9 @@ export function openWorkspace(options: CodeOptions & { hints?: HintLevel }, told
 function ownScenarioFiles(workspace: Workspace, labTree: LabTree | undefined, options: CodeOptions): string[] {
   if (options.findCode) return [];
   const { config, submission } = workspace;
-  const homes = [config.path && dirname(config.path), options.submission && process.cwd()].flatMap(
-    (home) => home || [],
-  );
+  // `labs demo` names a config and a folder of its own, and has nothing to do with the user's.
+  const here = (options.config && options.cwd) || process.cwd();
+  const homes = [config.path && dirname(config.path), options.submission && here].flatMap((home) => home || []);
   const files = findScenarioFiles(labTree ?? submission.folder, homes);
   return files.length > 0 && lacksCode(workspace) ? [] : files;
 }
