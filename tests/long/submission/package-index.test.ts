@@ -2,10 +2,10 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { libraryOverlay } from '../../src/submission/go/overlay.ts';
-import { findToolchain } from '../../src/submission/go/toolchain.ts';
-import { folderWith } from '../cli/labs.ts';
-import { hasGo } from './has-go.ts';
+import { libraryOverlay } from '../../../src/submission/go/overlay.ts';
+import { findToolchain } from '../../../src/submission/go/toolchain.ts';
+import { folderWith } from '../../cli/labs.ts';
+import { hasGo } from '../../go/has-go.ts';
 
 test.runIf(hasGo())('Go reads a patched package of its library again only if the patch has changed', () => {
   const { root, environment } = findToolchain();
