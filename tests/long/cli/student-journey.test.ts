@@ -75,7 +75,7 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('a Go student wi
 
   test('passes a test of the service, whose servers crash, with several seeds on the virtual clock', async () => {
     handout2026({}, handout);
-    const { runs, stdout, exitCode } = await labsTest('TestPersistOneClient4B --seeds 2 --no-search');
+    const { runs, stdout, exitCode } = await labsTest('TestPersistOneClient4B --seeds 2 --suite course');
     const own = runs.filter(({ id, status }) => id === '4B/TestPersistOneClient4B' && status === 'passed');
     expect(new Set(own.map(({ digest }) => digest)).size).toBeGreaterThan(1);
     expect(own.filter(({ realClock }) => realClock !== undefined)).toEqual([]);
