@@ -1,7 +1,7 @@
 import { groupsOf } from '../../base/group-by.ts';
 import { applyOrder } from '../../contract/raft.ts';
 import { deciderOf, lastWriteIn } from '../explain/place-of-step.ts';
-import type { KeyEvent } from '../obligations/obligation.ts';
+import { firstOf, type KeyEvent } from '../obligations/obligation.ts';
 import type { Path } from '../own-code/variable.ts';
 import { guardsOf } from '../slice/control-dependences.ts';
 import { isSameField, type Sources, valueGiven } from '../slice/sources.ts';
@@ -59,7 +59,7 @@ export function ofKeyEvent(traced: Traced): Passage[] {
  */
 function decidingFunction(sources: Sources, wrong: KeyEvent, suspect: Stmt | undefined): Func | undefined {
   const { trace } = sources;
-  const { event, role, method, concerned = '.', field = '.', effect, isUnchecked, variable } = wrong;
+  const { event, role, method, effect, isUnchecked, variable } = wrong;
   const step = role === 'mistake' ? trace.run.step(event) : undefined;
   if (step === undefined) return undefined;
   const stmts = [...new Set(trace.executionsIn(step).map(({ stmt }) => stmt))].filter(({ func }) => !isHandouts(func));
@@ -70,11 +70,6 @@ function decidingFunction(sources: Sources, wrong: KeyEvent, suspect: Stmt | und
   const isReaction = isUnchecked || effect === 'reply' || effect === 'clock' || isOfVariable;
   if (!isReaction) return undefined;
   if (isOfVariable && !isUnchecked && suspect && guardsWrite(sources, suspect, variable)) return suspect.func;
-  const compares = (expr: Expr) =>
-    expr.kind === 'operation' && expr.operands.some((each) => isSameField(lastName(each), concerned));
-  // A function without a result only carries out a decision, unless it fills the reply.
-  const hasSay = (stmt: Stmt) => (stmt.kind === 'return' && stmt.values.length > 0) || valueGiven(stmt, field);
-  const comparing = stmts.find((stmt) => exprsOf(stmt).some(compares) && stmt.func.stmts.some(hasSay));
   const message = trace.run.messageOf(step);
   const fields = Object.keys(trace.run.value(step.told === 'rpc' ? message?.args : message?.value) ?? {});
   const reads = (stmt: Stmt) =>
@@ -86,7 +81,26 @@ function decidingFunction(sources: Sources, wrong: KeyEvent, suspect: Stmt | und
         fields.some((name) => isSameField(name, expr.name)),
     );
   const [busiest] = groupsOf(stmts.filter(reads), ({ func }) => func).sort((a, b) => b.length - a.length);
-  return (comparing ?? busiest?.[0])?.func;
+  return comparingFunction(stmts, wrong) ?? busiest?.[0].func;
+}
+
+/**
+ * The function that compares what a rule is about, among those of some statements that have run. The mistake may be that the
+ * comparison is skipped or missing, so the lines that have not run count, too, and then the other values of the same check.
+ */
+export function comparingFunction(
+  ran: readonly Stmt[],
+  { concerned, alongside = [], field = '.' }: Pick<KeyEvent, 'concerned' | 'alongside' | 'field'>,
+): Func | undefined {
+  // A function without a result only carries out a decision, unless it fills the reply.
+  const hasSay = (stmt: Stmt) => (stmt.kind === 'return' && stmt.values.length > 0) || valueGiven(stmt, field);
+  const funcs = [...new Set(ran.map(({ func }) => func))].filter(({ stmts }) => stmts.some(hasSay));
+  const all = [...ran.filter(({ func }) => funcs.includes(func)), ...funcs.flatMap(({ stmts }) => stmts)];
+  return firstOf([concerned, ...alongside], (name = '.') => {
+    const compares = (expr: Expr) =>
+      expr.kind === 'operation' && expr.operands.some((each) => isSameField(lastName(each), name));
+    return all.find((stmt) => exprsOf(stmt).some(compares))?.func;
+  });
 }
 
 /** Does a condition decide whether a variable is assigned, or whether its setter is called? */

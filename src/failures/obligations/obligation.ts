@@ -21,6 +21,8 @@ export interface KeyEvent extends Evidence, Focus {
   isOfRaft?: true;
   /** The field or variable that the step had to compare. */
   concerned?: string | undefined;
+  /** The other values of that check. They show where it is if the comparison of `concerned` is missing. */
+  alongside?: readonly (string | undefined)[];
   /** May the mistake be in the statements of this step, too? */
   isCause?: true;
   /** True if the step belongs to a broken rule that nothing links to the failure, except that it came first. */

@@ -52,20 +52,25 @@ export function tell(run: RecordedRun, suspicion: Suspicion): KeyEvent[] {
 function focusOf(
   run: RecordedRun,
   { rule, event, field, indices, basis }: Suspicion,
-): Focus & Pick<KeyEvent, 'concerned'> {
+): Focus & Pick<KeyEvent, 'concerned' | 'alongside'> {
   const { currentTerm, votedFor, log } = raftVariables(run);
-  const { yes: answer, index, logTerm } = raftCalls(run).find(({ replied }) => replied === event)?.names ?? {};
+  const { yes: answer, term, index, logTerm } = raftCalls(run).find(({ replied }) => replied === event)?.names ?? {};
   const answering: Focus = answer === undefined ? { isUnchecked: true } : { effect: 'reply', field: answer };
   if (field !== undefined) return { field, effect: 'send' };
   if (OF_DELIVERY.includes(rule))
     return { effect: 'apply', field: rule === 'snapshot-at-start' ? 'CommandIndex' : undefined };
   switch (rule) {
-    case 'one-vote':
-      return { ...answering, unconcerned: [index, logTerm], concerned: votedFor && lastName(votedFor) };
+    case 'one-vote': {
+      const step = run.step(event);
+      const request = Object.keys(run.value(step && run.messageOf(step)?.args) ?? {});
+      // The only other field of a RequestVote names the candidate.
+      const alongside = request.filter((name) => ![term, index, logTerm].includes(name));
+      return { ...answering, unconcerned: [index, logTerm], concerned: votedFor && lastName(votedFor), alongside };
+    }
     case 'refuse-old-term':
       return { ...answering, unconcerned: [index, logTerm] };
     case 'up-to-date':
-      return { ...answering, unconcerned: [votedFor && lastName(votedFor)], concerned: logTerm };
+      return { ...answering, unconcerned: [votedFor && lastName(votedFor)], concerned: logTerm, alongside: [index] };
     case 'grant-vote':
     case 'match-previous':
       return { ...answering, concerned: logTerm };
