@@ -29,6 +29,8 @@ export interface Passage {
   isOtherSide?: true;
   /** True if only the ranking of statements has chosen these lines. */
   isGuess?: boolean | undefined;
+  /** True for a line before which labs has paused a goroutine. It is a guess, too, but keeps the place of its role. */
+  isPause?: true;
 }
 
 /** The roles that passages can have, in the order of a report. A guess comes last, whatever its role. */

@@ -20,7 +20,7 @@ const VALUE_CHARS_MAX = 24;
 export function passagesOfPause(pause: Pause, site: Subject, lead: string | undefined, sources?: Sources): Passage[] {
   const paused = { ...site, note: 'paused before this line' };
   const found = sources && bothEnds(sources.trace, pause, site);
-  if (sources === undefined || found === undefined) return [{ lead, subjects: [paused] }];
+  if (sources === undefined || found === undefined) return [{ lead, subjects: [paused], isPause: true }];
   const { trace, state } = sources;
   const { before, resumed } = found;
   const distances = distancesOfFields(trace.program, resumed.stmt);
@@ -47,7 +47,11 @@ export function passagesOfPause(pause: Pause, site: Subject, lead: string | unde
     ...(found.last ? [subjectOf(found.last)] : []),
     ...(check ? [{ file: site.file, line: check.line }] : []),
   ];
-  const own: Passage = { lead, subjects: [{ ...paused, execution: resumed, isExact: true }, ...earlier] };
+  const own: Passage = {
+    lead,
+    subjects: [{ ...paused, execution: resumed, isExact: true }, ...earlier],
+    isPause: true,
+  };
   if (changes[0] === undefined) return [own];
   const meanwhile = `Meanwhile, ${trace.run.name(resumed.step.node)} changes ${changes.map(({ text }) => text).join(', and ')}`;
   const writer = state.writerOf(resumed, changes[0].path);

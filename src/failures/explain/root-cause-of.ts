@@ -1,7 +1,6 @@
 import type { ErrorPlace } from '../../base/errors.ts';
 import { uniqueBy } from '../../base/group-by.ts';
 import { shownLine } from '../../base/shown-text.ts';
-import { withPause } from '../../execution/holds/pause-cause.ts';
 import { placesIn } from '../../submission/stack-map.ts';
 import type { Certainty } from '../../testkit/lab-test/certainty.ts';
 import { type ProvedPlace, type QuotedLine, quoteLine, type RootCause } from '../../testkit/lab-test/root-cause.ts';
@@ -16,6 +15,7 @@ import { isInAccessor, isInHelper } from '../slice/frames.ts';
 import type { FullExplanation } from './explain-run.ts';
 import { isOfProfile, type NotedPlace, placesOfStack } from './place-of-stack.ts';
 import { besideStall } from './stall-of.ts';
+import { withPause } from './with-pause.ts';
 
 const LINES_MAX = 3;
 const STACKS_MAX = 4;

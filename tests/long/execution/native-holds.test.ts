@@ -86,9 +86,11 @@ describe.skipIf(lacksMachine)('without holds', () => {
 });
 
 describe.skipIf(lacksMachine)('in a handout with unknown deadlines', () => {
-  test('a failure with holds is a warning at its line', async () => {
+  test('a failure with holds is a warning that guesses its line', async () => {
     const { stdout, exitCode } = await type('labs test TestLostUpdate --seeds 20');
-    expect(stdout).toMatch(/^counter.go:19:2: warning: an update is lost\s+the test fails if a goroutine pauses/m);
+    expect(stdout).toMatch(
+      /^warning: an update is lost\s+the test fails if a goroutine pauses.*\n +counter.go:19.*\(a guess\)$/m,
+    );
     expect(exitCode).toBe(0);
   });
 
@@ -117,8 +119,8 @@ describe.skipIf(lacksMachine || !HAS_SANDBOX)('in MIT’s handout', () => {
     const { stdout, exitCode } = await type('labs test TestBasic4B --search --report json=../../report.json', cwd);
     expect(exitCode).toBe(1);
     expect(stdout).toContain('the course’s tests: 1 of 1 pass, in 4 of 4 runs');
-    expect(stdout).toMatch(/^rsm\/rsm.go:\d+:2: error: .*\s+the test fails if a goroutine pauses/m);
-    expect(stdout).toMatch(/^> .*the gap/m);
+    expect(stdout).toMatch(/^error: .*\s+the test fails if a goroutine pauses.*\n +rsm\/rsm.go:\d+.*\(a guess\)$/m);
+    expect(stdout).toMatch(/│ .*the gap +→ paused before this line/);
     expect(stdout).toContain('TestBasic4B with pauses; costs no points');
 
     const { parts, summary } = JSON.parse(readFileSync(join(top, 'report.json'), 'utf8'));
