@@ -38,7 +38,7 @@ export interface ScenarioOrigins {
 export interface CodeOptions extends ConfigOptions, HostOptions {
   /** True in an autograder, which finds and builds the code as `labs grade` does. */
   findCode?: boolean;
-  /** The folder in which the config and the code are looked for; absent: the working directory. */
+  /** The folder in which the config, the code and scenarios are looked for; absent: the working directory. */
   cwd?: string;
   submission?: string;
   with?: string[];

@@ -32,8 +32,13 @@ export interface Workspace {
  * Loads the config for a command, and finds the submission. Where the config names no course, the submission's layout does.
  *
  * @param told the warnings about the config that the command has printed already.
+ * @param configFrom the folder in which the search for the config begins.
  */
-export function openWorkspace(options: CodeOptions & { hints?: HintLevel }, told: readonly string[] = []): Workspace {
+export function openWorkspace(
+  options: CodeOptions & { hints?: HintLevel },
+  told: readonly string[] = [],
+  configFrom = options.cwd,
+): Workspace {
   const isSandboxed = wantsSandbox(options);
   if (isSandboxed) distrustWorkingDirectory();
   let submission: Submission | undefined;
@@ -45,7 +50,7 @@ export function openWorkspace(options: CodeOptions & { hints?: HintLevel }, told
     // Help and completion need the names in a lab, but nobody expects them to run its code.
     origins: options.scenarios === false ? originsFor(options, 'list') : origins,
     showFrom: process.cwd(),
-    cwd: options.cwd,
+    cwd: configFrom,
     path: options.config,
     course: options.course,
     choice: options,
@@ -68,7 +73,7 @@ export function openWorkspace(options: CodeOptions & { hints?: HintLevel }, told
   if (only !== undefined && other === undefined && only !== find(loaded).folder) {
     printNotes('note', [`using the handout in ${shownPath(only)}`]);
     // The handout may have a config of its own.
-    return openWorkspace({ ...options, submission: only, ...(loaded.path === undefined && { cwd: only }) }, told);
+    return openWorkspace({ ...options, submission: only }, told, loaded.path === undefined ? only : configFrom);
   }
   const { handout, submissionFolder } = loaded;
   if (handout !== undefined)
@@ -116,8 +121,7 @@ export function openWorkspace(options: CodeOptions & { hints?: HintLevel }, told
 function ownScenarioFiles(workspace: Workspace, labTree: LabTree | undefined, options: CodeOptions): string[] {
   if (options.findCode) return [];
   const { config, submission } = workspace;
-  // `labs demo` names a config and a folder of its own, and has nothing to do with the user's.
-  const here = (options.config && options.cwd) || process.cwd();
+  const here = options.cwd ?? process.cwd();
   const homes = [config.path && dirname(config.path), options.submission && here].flatMap((home) => home || []);
   const files = findScenarioFiles(labTree ?? submission.folder, homes);
   return files.length > 0 && lacksCode(workspace) ? [] : files;
