@@ -5,7 +5,7 @@ import type { PlannedRun } from '../../verdict/run-result.ts';
 /** The runs with holds of a handout's test, as far as the budget allows. With chosen seeds, it has one for each. */
 const ORIGINAL_RUNS = 6;
 /** The seeds after a handout's test are kept for those that the scheduler adds. Its runs with holds come after them. */
-const ADDED_COURSE_SEEDS_MAX = 19;
+export const ADDED_COURSE_SEEDS_MAX = 3;
 
 /**
  * Adds the runs with holds of goroutines to a plan. They follow the other runs of their test, and take the next seeds.
