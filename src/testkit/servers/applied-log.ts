@@ -17,6 +17,14 @@ interface Chosen {
   event: number;
 }
 
+/** The indices between `last` and `next`, which a server has not applied although it has applied those two. */
+interface Gap {
+  node: SimNode;
+  last: number;
+  next: number;
+  evidence: Evidence[];
+}
+
 /** The progress of one server. */
 interface Applied {
   /** The first entry that the server has applied since it started or installed a snapshot. */
@@ -31,7 +39,8 @@ interface Applied {
 /**
  * The entries that the servers of a Raft group apply, checked at every apply. All servers apply the same command at the
  * same index (state machine safety). Each server applies every index once and in order, from the beginning or from its
- * snapshot (apply order).
+ * snapshot (apply order). Raft may keep entries of its own, such as no-ops, from a submission's service. So a server may
+ * skip an index, as long as no server applies it.
  *
  * The snapshots of a submission's service are opaque. The service tells the length of each snapshot that it makes, and
  * the index that the snapshot covers. Where several snapshots have the same length, any of them may be the one on a
@@ -40,6 +49,7 @@ interface Applied {
 export class AppliedLog implements Observer {
   readonly #chosen: (Chosen | undefined)[] = [];
   readonly #applied = new Map<SimNode, Applied>();
+  readonly #gaps: Gap[] = [];
   /** Length of a snapshot → the indices that snapshots of this length cover. */
   readonly #covered = new Map<number, Set<number>>();
   readonly #installed = new Map<SimNode, number>();
@@ -53,6 +63,8 @@ export class AppliedLog implements Observer {
   mindsRepeats = false;
   /** Is a repeated command no mistake even then? An older snapshot still is. */
   skipsOldCommands = false;
+  /** Is it a mistake to skip an index that no server applies? */
+  protected readonly mindsGaps: boolean = false;
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -159,7 +171,8 @@ export class AppliedLog implements Observer {
   onApply(node: SimNode, index: number, command: string): void {
     const applied = this.#applied.get(node);
     const before = applied?.last;
-    if (before !== undefined && !before.includes(index - 1)) {
+    if (this.#chosen[index] === undefined) this.#checkGaps(node, index, command);
+    if (before !== undefined && !before.includes(index - 1) && !this.#allowGap(node, Math.max(...before), index)) {
       const isRepeat = index <= Math.max(...before) && this.#chosen[index]?.command === command;
       if (isRepeat && (this.skipsOldCommands || !this.mindsRepeats)) return;
       throw new PropertyViolated(applyOrder, {
@@ -217,6 +230,33 @@ export class AppliedLog implements Observer {
         ],
       });
     }
+  }
+
+  /** Notes the indices that a server skips, if they may all be entries of Raft's own. */
+  #allowGap(node: SimNode, last: number, next: number): boolean {
+    // Each such entry takes at least one event, so a longer gap is a wrong index.
+    if (this.mindsGaps || next <= last || next - last > this.#clock.event) return false;
+    if (this.#chosen.slice(last + 1, next).some(Boolean)) return false;
+    if (!this.#gaps.some((gap) => gap.last === last && gap.next === next)) {
+      const skipped = this.#outOfOrder(node, last, { kind: 'applies-index', index: next });
+      this.#gaps.push({ node, last, next, evidence: skipped });
+    }
+    return true;
+  }
+
+  /** @throws PropertyViolated when a server has skipped an index that is now applied. */
+  #checkGaps(node: SimNode, index: number, command: string): void {
+    const gap = this.#gaps.find(({ last, next }) => last < index && index < next);
+    if (gap === undefined) return;
+    const applies: Action = { kind: 'applies-command', command: abbreviate(command), index };
+    throw new PropertyViolated(applyOrder, {
+      kind: 'applied-after-skip',
+      node: node.spec.name,
+      index,
+      command: cut(command),
+      skip: { node: gap.node.spec.name, next: gap.next },
+      evidence: [...gap.evidence, evidence('consequence', this.#now(node), applies)],
+    });
   }
 
   #advance(node: SimNode, last: readonly number[] | undefined, first?: number): void {

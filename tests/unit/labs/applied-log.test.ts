@@ -38,6 +38,24 @@ test('a server without a snapshot applies everything again after a restart', () 
   `);
 });
 
+test('all servers may skip an index, which may hold a no-op', () => {
+  const { events } = group();
+  for (const id of [0, 1]) expect(verdict(() => events.apply(id, 6, 'f'))).toBe('legal');
+  expect(verdict(() => events.apply(0, 2 ** 31, 'g'))).toMatchObject({ property: 'apply order' });
+});
+
+test.each([
+  [0, 'server 0 applied index 6, and later it applied "e" at index 5'],
+  [1, 'server 0 applied index 6, and later server 1 applied "e" at index 5'],
+])('a skipped index is a mistake once server %i applies it', (id, actual) => {
+  const { events } = group();
+  events.apply(0, 6, 'f');
+  expect(verdict(() => events.apply(id, 5, 'e'))).toMatchObject({
+    message: 'server 0 did not apply the log in order: it skipped index 5',
+    actual,
+  });
+});
+
 test('the same command again is a mistake only for those who mind', () => {
   const { events, log } = group();
   expect(verdict(() => events.apply(0, 2, 'b'))).toMatchObject({

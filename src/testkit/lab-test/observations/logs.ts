@@ -99,6 +99,21 @@ export const LOGS = {
     },
   }),
 
+  /** `skip`: a server had passed over the index, and the next one that it applied. */
+  'applied-after-skip': kind<Applied & { skip: { node: NodeName; next: number } }>({
+    words: ({ node, index, command, skip }) => ({
+      message: `${skip.node} did not apply the log in order: it skipped index ${index}`,
+      expected: `${skip.node} applies index ${index} before index ${skip.next}`,
+      actual: `${skip.node} applied index ${skip.next}, and later ${node === skip.node ? 'it' : node} applied ${command} at index ${index}`,
+    }),
+    holdsIn: (seen, run) => {
+      const { index, skip } = seen;
+      const delivered = deliveredIn(stepsOf(run, skip.node));
+      const isSkip = (each: number, at: number) => each === skip.next && delivered[at - 1] !== skip.next - 1;
+      return hasApplied(seen, run) && index < skip.next && delivered.some(isSkip);
+    },
+  }),
+
   'older-snapshot': kind<{ node: NodeName; index: number; reached: number }>({
     words: ({ node, index, reached }) => ({
       message: `${node} went back to an older snapshot`,

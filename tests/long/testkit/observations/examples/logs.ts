@@ -11,6 +11,16 @@ function returningIndex(index: string): Example {
 
 export const examples: Examples = {
   'applied-out-of-order': 'R31',
+  'applied-after-skip': {
+    test: 'kvraft/service/basic',
+    patches: [
+      {
+        file: 'raft/apply.ts',
+        find: 'commandIndex: server.lastApplied',
+        replace: 'commandIndex: { 2: 3, 3: 2 }[server.lastApplied] ?? server.lastApplied',
+      },
+    ],
+  },
   'older-snapshot': 'R32',
   'wrong-snapshot': 'R51',
   'applied-differently': 'R06',
