@@ -128,6 +128,19 @@ const UNSHIFTED: [title: string, outcome: string, repeat: RunResult][] = [
   ['crashes in the same place', 'crashed', CRASH],
 ];
 
+describe('a hang or a wrong result after labs has shifted a package counter', () => {
+  it.each([
+    ['failed', 'passed', OF_SHIFT],
+    ['timeout', 'passed', OF_SHIFT],
+    ['failed', 'failed', 'failed'],
+    ['failed', 'timeout', 'failed'],
+  ] as const)('a run that has %s, and without the shift %s, is judged as %s', async (status, unshifted, outcome) => {
+    const repeat = unshifted === 'passed' ? PASSED : ended(unshifted);
+    const run = await judgeRun(OURS, ended(status, {}, { hasShiftedCounters: true }), async () => repeat);
+    expect(outcomeOf(run)).toBe(outcome);
+  });
+});
+
 describe('a crash after labs has shifted a package counter', () => {
   it.each(UNSHIFTED)('if the seed %s without the shift, is judged as %s', async (_, outcome, repeat) => {
     const run = await judgeRun(OURS, CRASH, async ({ variation }) => {

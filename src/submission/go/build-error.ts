@@ -10,6 +10,7 @@ import { ownName } from './overlay.ts';
 import { ownColumn } from './own-column.ts';
 import { otherSignature } from './signatures/other-signature.ts';
 import type { CalledPackage } from './signatures/tester-calls.ts';
+import { goFiles } from './source-files.ts';
 import { howToGetGo, minorVersion, type Toolchain, unsupportedGo } from './toolchain.ts';
 
 /** Of many errors the first ones are shown. */
@@ -38,10 +39,25 @@ const LOOKUP_AT_IMPORT = /\.go:\d+:\d+: (?:module lookup disabled|reading file:)
 
 export const DOES_NOT_COMPILE = 'the submission does not compile';
 
+/** A name that may be missing only from our version of the tester's packages. */
+const OF_TESTER = /\bundefined\b.*\b(tester|kvtest)\.\w/;
+
+const HINTS_OF_LACK = {
+  platform:
+    'labs compiles to WebAssembly (GOOS=js), which has fewer system calls. To get a verdict, do without this one, or run `go test`',
+  tester: 'labs has its own version of the course’s tester. To get a verdict, do without this name',
+};
+
+/** A package with tests of its own is judged by these instead (`provePortError`). */
+function mayLackInTester({ output, packages: [own] }: FailedBuild): boolean {
+  if (own === undefined || !OF_TESTER.test(output)) return false;
+  return !goFiles(own.folder).some((name) => name.endsWith('_test.go'));
+}
+
 /** The error of a build that fails only here. It costs no points. */
 export async function lackOfOurs(
   build: FailedBuild,
-  isSuspect = OF_PLATFORM.test(build.output),
+  isSuspect = OF_PLATFORM.test(build.output) || mayLackInTester(build),
 ): Promise<LabsError | undefined> {
   if (!isSuspect || !(await build.compilesForLinux?.())) return undefined;
   const lines = linesOf(build);
@@ -50,7 +66,7 @@ export async function lackOfOurs(
     'not-simulated',
     `the code compiles for Linux, but uses something that labs lacks\n\n${errors}`,
     {
-      hint: 'this is no mistake of yours: labs compiles to WebAssembly (GOOS=js), which has fewer system calls. To get a verdict, do without this one, or run `go test`',
+      hint: `this is no mistake of yours: ${HINTS_OF_LACK[mayLackInTester(build) ? 'tester' : 'platform']}`,
       places: placesOf(lines),
     },
   );

@@ -1,7 +1,8 @@
-import { cpSync } from 'node:fs';
+import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
+import { labs } from '../../cli/in-process.ts';
 import { type Changes, changedReference, resultIn } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { testOnlyPorts } from '../../go/only-ports.ts';
@@ -19,6 +20,15 @@ const withOtherMake = (persister: string): Changes => ({
   ],
   'rsm/rsm.go': ['raft.Make(servers, me, persister,', `raft.Make(servers, me, "", ${persister},`],
 });
+
+/** A new leader appends an entry without a command, which takes an index and is never delivered. */
+const WITHHELD_NO_OPS: Changes = {
+  'raft/replication.go': [
+    'go rf.sendHeartbeats(rf.currentTerm)',
+    'go rf.Start(nil)\ngo rf.sendHeartbeats(rf.currentTerm)',
+  ],
+  'raft/raft.go': ['rf.lastApplied++', 'rf.lastApplied++\nif rf.log.at(rf.lastApplied).Command == nil {\ncontinue\n}'],
+};
 
 /** Each server takes a number from a counter, and panics unless the condition holds. */
 const withNumberedServers = (condition: string): Changes => ({
@@ -45,6 +55,25 @@ describe.skipIf(!hasGo())('an unusual design in Go', () => {
     const src = changedReference({ 'mr/debug.go': `package mr\n\nimport _ "6.824/${name}"\n` }, layout);
     cpSync(packagePath('reference', 'go', 'src', 'mr'), join(src, 'mr'), { recursive: true });
     expect((await resultIn(src, ['1/wc', '--course', year])).status).toBe('passed');
+  });
+
+  test.each([
+    ['that only its own tester has, labs lacks it', 'Own', 'uses something that labs lacks'],
+    ['that no tester has, it does not compile', 'Absent', 'the submission does not compile'],
+  ])('if MapReduce has no tests, and uses a name %s', async (_, name, message) => {
+    const changes = {
+      'tester1/own.go': 'package tester\n\nconst Own = 1\n',
+      'mr/debug.go': `package mr\n\nimport tester "6.824/tester1"\n\nvar _ = tester.${name}\n`,
+    };
+    const src = changedReference(changes, 'since 2025');
+    cpSync(packagePath('reference', 'go', 'src', 'mr'), join(src, 'mr'), { recursive: true });
+    rmSync(join(src, 'mr', 'mr_test.go'));
+    const { stdout, stderr } = await labs(['test', '1/wc', '--course', '2025'], { cwd: src });
+    expect(stdout + stderr).toContain(message);
+  });
+
+  test('passes if its Raft keeps no-ops from the service', async () => {
+    expect((await resultIn(changedReference(WITHHELD_NO_OPS), ['3A/basic'])).status).toBe('passed');
   });
 
   test('passes with an interface for MIT’s Call, and with other parameters of Make', async () => {
