@@ -1,8 +1,8 @@
 import { groupsOf } from '../../base/group-by.ts';
 import { type Json, oncePerRun, type RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedMessage } from '../../testkit/lab-test/observed-run/run-record.ts';
-import { parseMessage } from '../../testkit/servers/rules/parse-message.ts';
-import { type Answer, answerTo, type Call, hidesEntries } from '../../testkit/servers/rules/vocabulary.ts';
+import { type Answer, answerTo, type Call, hidesEntries } from '../../testkit/servers/messages/call.ts';
+import { parseMessage } from '../../testkit/servers/messages/parse-message.ts';
 import { field } from './describe-step.ts';
 import { raftStepsOf } from './raft-steps.ts';
 
@@ -15,9 +15,9 @@ export type AnsweredCall = RaftCall & { arrived: number; replied: number };
 /** The calls between Raft servers, in the order of sending. Pre-votes and messages that cannot be read are left out. */
 export const raftCalls = oncePerRun((run): readonly RaftCall[] => {
   const { groups, messages } = raftStepsOf(run);
-  const vocabularies = new Map(groups.flatMap(({ servers, vocabulary }) => servers.map((node) => [node, vocabulary])));
+  const readers = new Map(groups.flatMap(({ servers, reader }) => servers.map((node) => [node, reader])));
   return run.record.messages.flatMap((message, place) => {
-    const call = vocabularies.get(message.from)?.read(messages[place]!);
+    const call = readers.get(message.from)?.read(messages[place]!, 'guessed');
     return call === undefined ? [] : Object.assign(call, message, answerTo(call));
   });
 });

@@ -1,14 +1,15 @@
 import { isFirstBoot, oncePerRun, type RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { sizeOf } from '../../testkit/lab-test/observed-run/saved-text.ts';
-import { groupByNames, type Message, type Step } from '../../testkit/servers/rules/step.ts';
-import { Vocabulary } from '../../testkit/servers/rules/vocabulary.ts';
+import type { Message } from '../../testkit/servers/messages/message.ts';
+import { MessageReader } from '../../testkit/servers/messages/message-reader.ts';
+import { groupByNames, type Step } from '../../testkit/servers/messages/step.ts';
 
 /** The steps of a Raft group as the rules for single steps take them, and what the whole run teaches about its messages. */
 export interface RaftSteps {
   servers: readonly number[];
   steps: Step[];
-  vocabulary: Vocabulary;
+  reader: MessageReader;
 }
 
 /** The Raft groups of a run. The messages have the positions that they have in the record. */
@@ -29,7 +30,7 @@ export const raftStepsOf = oncePerRun((run): { groups: readonly RaftSteps[]; mes
     const { node, event, role } = recorded;
     if (role !== undefined && !groups.has(node)) {
       const servers = groupByNames(node, (id) => record.nodes[id]?.name);
-      const group = { servers, steps: [], vocabulary: new Vocabulary(servers) };
+      const group = { servers, steps: [], reader: new MessageReader(servers) };
       for (const server of servers) groups.set(server, group);
     }
     const group = groups.get(node);
@@ -38,7 +39,7 @@ export const raftStepsOf = oncePerRun((run): { groups: readonly RaftSteps[]; mes
     group.steps.push(step);
     // A request before the first election would make all of its kind look like pre-votes.
     if (role !== undefined && (recorded.told !== 'boot' || step.sends.length > 0)) begun.add(group);
-    group.vocabulary.learn(begun.has(group) ? step : { ...step, sends: [] });
+    group.reader.learnFromStep(begun.has(group) ? step : { ...step, sends: [] });
   }
   return { groups: [...new Set(groups.values())], messages };
 });

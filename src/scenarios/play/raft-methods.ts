@@ -5,7 +5,7 @@ import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
 import type { RaftState } from '../../sdk/raft.ts';
 import { withoutType } from '../../testkit/lab-test/go-names.ts';
-import { contentsOf } from '../../testkit/servers/invariants/learned/contents.ts';
+import { contentsOf } from '../../testkit/servers/messages/contents.ts';
 
 const METHODS = ['RequestVote', 'AppendEntries', 'InstallSnapshot'] as const;
 type RaftMethod = (typeof METHODS)[number];
@@ -24,7 +24,7 @@ interface Shape {
 
 /**
  * Tells which of the paper's RPCs a request is, from its sender's role and the types of its values. The first request of a
- * shape decides. `Vocabulary` learns more, but only from whole steps, which is too late for a filter.
+ * shape decides. `MessageReader` learns more, but only from whole steps, which is too late for a filter.
  */
 export class RaftMethods implements Observer {
   readonly #world: { readonly stepEffects: string };

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { ElectedByMajority } from '../../../src/testkit/servers/invariants/elected-by-majority.ts';
 import { RaftEvents, verdict, voteArgs } from './raft-events.ts';
 
-const group = () => new RaftEvents((events) => new ElectedByMajority(events, 5, events.reader.learned), 5);
+const group = () => new RaftEvents((events) => new ElectedByMajority(events, 5, events.reader), 5);
 
 /** Lets a server ask others for their vote in a term. */
 function ask(events: RaftEvents, candidate: number, term: number, voters: readonly number[], more: object = {}) {

@@ -2,12 +2,11 @@ import { describe, expect, test } from 'vitest';
 import type { Rpc } from '../../../src/harness/network/rpc.ts';
 import { type Observer, ObserverList } from '../../../src/harness/observer.ts';
 import { ElectedByMajority } from '../../../src/testkit/servers/invariants/elected-by-majority.ts';
-import { LearnedRequests } from '../../../src/testkit/servers/invariants/learned/learned-requests.ts';
-import { MessageReader } from '../../../src/testkit/servers/invariants/message-reader.ts';
 import { OneSender } from '../../../src/testkit/servers/invariants/one-sender.ts';
 import { PersistBeforeReply } from '../../../src/testkit/servers/invariants/persist-before-reply.ts';
 import { TermMonotonic } from '../../../src/testkit/servers/invariants/term-monotonic.ts';
 import { VoteOnce } from '../../../src/testkit/servers/invariants/vote-once.ts';
+import { MessageWatch } from '../../../src/testkit/servers/messages/message-watch.ts';
 import { RaftEvents, verdict } from './raft-events.ts';
 
 /** A way to say yes or no. `index` is that of the last entry that the server has. */
@@ -34,12 +33,12 @@ class Group {
   constructor(answer: Answer) {
     this.#answer = answer;
     const { events } = this;
-    const learned = new LearnedRequests(events, events.servers);
-    const reader = new MessageReader(learned);
+    const watch = new MessageWatch(events, events.servers);
+    const { reader } = watch;
     const all: Observer[] = [
-      learned,
+      watch,
       new VoteOnce(events, events.elections, reader),
-      new ElectedByMajority(events, 3, learned),
+      new ElectedByMajority(events, 3, reader),
       new OneSender(events, reader),
       new TermMonotonic(events, reader),
       new PersistBeforeReply(events, events.elections, events.servers, reader),

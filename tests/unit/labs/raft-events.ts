@@ -4,8 +4,8 @@ import type { Observer } from '../../../src/harness/observer.ts';
 import { PropertyViolated } from '../../../src/testkit/lab-test/failure.ts';
 import { worded } from '../../../src/testkit/lab-test/worded.ts';
 import { ElectionSafety } from '../../../src/testkit/servers/invariants/election-safety.ts';
-import { LearnedRequests } from '../../../src/testkit/servers/invariants/learned/learned-requests.ts';
-import { MessageReader } from '../../../src/testkit/servers/invariants/message-reader.ts';
+import type { MessageReader } from '../../../src/testkit/servers/messages/message-reader.ts';
+import { MessageWatch } from '../../../src/testkit/servers/messages/message-watch.ts';
 
 /** The events of a Raft group, reported to one invariant as the world reports them. */
 export class RaftEvents {
@@ -14,9 +14,10 @@ export class RaftEvents {
   readonly servers: readonly SimNode[];
   /** The elections that an invariant is told of. */
   readonly elections = new ElectionSafety(this);
-  /** It is told of no event, so it understands only the names of Figure 2. */
+  /** It is told of no step, so it understands only the names of Figure 2. */
   readonly reader: MessageReader;
   readonly holds = { mayHold: () => false };
+  readonly #watch: MessageWatch;
   readonly #invariant: Observer;
   #calls = 0;
 
@@ -25,7 +26,8 @@ export class RaftEvents {
       const spec = { name: `server ${id}`, program: 'raft', options: null };
       return new SimNode(id, spec);
     });
-    this.reader = new MessageReader(new LearnedRequests(this, this.servers));
+    this.#watch = new MessageWatch(this, this.servers);
+    this.reader = this.#watch.reader;
     this.#invariant = invariant(this);
     for (const id of this.servers.keys()) this.restart(id);
   }
@@ -71,6 +73,7 @@ export class RaftEvents {
     const number = ++this.#calls;
     const ends = { from: this.server(from), fromIncarnation: this.server(from).incarnation, to: this.server(to) };
     const rpc = newRpc(number, { ...ends, senderRpcId: number, method, args: JSON.stringify(args) }, false);
+    this.#watch.onSend(rpc);
     this.#invariant.onSend?.(rpc);
     return rpc;
   }
@@ -84,6 +87,7 @@ export class RaftEvents {
   }
 
   reply(rpc: Rpc, value: unknown): void {
+    this.#watch.onReply(rpc, JSON.stringify(value));
     this.#invariant.onReply?.(rpc, JSON.stringify(value));
   }
 }

@@ -19,8 +19,8 @@ const STATES_MAX = 50;
 
 /** The models of a run's Raft groups after its last step, with the suspicions that the rules for single steps have raised. */
 export const modelsOf = oncePerRun((run): readonly GroupModel[] =>
-  raftStepsOf(run).groups.map(({ servers, steps, vocabulary }) => {
-    const model = new GroupModel(servers, vocabulary, (node) => run.name(node));
+  raftStepsOf(run).groups.map(({ servers, steps, reader }) => {
+    const model = new GroupModel(servers, reader, (node) => run.name(node));
     model.isBlind = !understands(run, 'append');
     const { log } = raftVariables(run);
     for (const step of steps) {

@@ -2,7 +2,8 @@ import { onlyLeadersSend } from '../../../contract/raft.ts';
 import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { Observer } from '../../../harness/observer.ts';
 import { type Clock, evidence, PropertyViolated, type Sighting } from '../../lab-test/failure.ts';
-import type { MessageReader } from './message-reader.ts';
+import { isShort, messageOf } from '../messages/message.ts';
+import type { MessageReader } from '../messages/message-reader.ts';
 
 /**
  * All AppendEntries and InstallSnapshot requests of a term come from one server of the group. A server breaks this if
@@ -20,7 +21,9 @@ export class OneSender implements Observer {
   }
 
   onSend(rpc: Rpc): void {
-    const term = this.#reader.leaderTerm(rpc);
+    if (!isShort(rpc.args)) return;
+    // A term in which the sender has not led is only `likely`, and it is the very mistake to look for.
+    const term = this.#reader.read(messageOf(rpc), 'likely', 'leader')?.term;
     if (term === undefined) return;
     const own = { node: rpc.from, event: this.#clock.event };
     const first = this.#first.get(term) ?? own;

@@ -6,11 +6,11 @@ import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
 import { type Clock, evidence, PropertyViolated } from '../../lab-test/failure.ts';
 import { showUnsaved, type Unsaved } from '../../lab-test/observations/votes.ts';
+import { Doubts } from '../messages/doubts.ts';
+import { type CarriedEntry, EntryReader, type Place } from '../messages/entry-reader.ts';
+import { messageOf } from '../messages/message.ts';
+import type { MessageReader } from '../messages/message-reader.ts';
 import type { ElectionSafety } from './election-safety.ts';
-import { asAppendRequest, isSuccess, snapshotIndex } from './figure-2.ts';
-import { Doubts } from './learned/doubts.ts';
-import { LearnedEntries } from './learned/learned-entries.ts';
-import type { MessageReader } from './message-reader.ts';
 
 /** Marks a fact that need not be persisted any more. */
 const SETTLED = -1;
@@ -21,8 +21,6 @@ class Server {
   lastState = '';
   /** A fact (a vote, an entry) → the event in which the server first heard of it. */
   readonly knownSince = new Map<string, number>();
-  /** A snapshot covers the log up to this index. */
-  snapshotIndex = 0;
   /**
    * The last index that the server has applied. An entry acknowledged up to there is the one that was applied, or
    * something worse is wrong.
@@ -57,20 +55,16 @@ export class PersistBeforeReply implements Observer {
   readonly #clock: Clock;
   readonly #elections: ElectionSafety;
   readonly #reader: MessageReader;
-  readonly #entries: LearnedEntries;
+  readonly #entries: EntryReader;
   readonly #votesInDoubt = new Doubts();
   readonly #entriesInDoubt = new Doubts();
-  /** True once entries were sent and acknowledged in the paper's words. */
-  #usesFigure2 = false;
-  /** The same for a snapshot. */
-  #namesSnapshots = false;
   /** Nobody does before the part on persistence, whose tests notice if it stays like that. */
   #doesAnybodyPersist = false;
 
   /** @param group the servers whose elections these are. */
   constructor(clock: Clock, elections: ElectionSafety, group: readonly SimNode[], reader: MessageReader) {
     this.#reader = reader;
-    this.#entries = new LearnedEntries(reader.learned);
+    this.#entries = new EntryReader(reader, group);
     this.#group = group;
     this.#clock = clock;
     this.#elections = elections;
@@ -96,62 +90,37 @@ export class PersistBeforeReply implements Observer {
   onApply(node: SimNode, index: number, command: string): void {
     this.#of(node).lastApplied = index;
     this.#entries.onApply(node, index, command);
-    // The learner sees no replies once the paper's words are known, so it would take an earlier refusal for the success.
-    if (!this.#usesFigure2) this.#entriesInDoubt.reconsider(this.#entries.revision);
+    this.#entriesInDoubt.reconsider(this.#entries.revision);
   }
 
   onSend(rpc: Rpc): void {
-    const append = asAppendRequest(rpc.method, rpc.args);
-    for (const fact of append === undefined ? [] : entriesOf(append)) this.#of(rpc.from).settles(fact.key);
-    for (const text of this.#learnedFor(rpc)?.textsIn(rpc) ?? []) this.#of(rpc.from).settles(text);
+    for (const fact of this.#entries.readSent(rpc).flatMap(factsOf)) this.#of(rpc.from).settles(fact);
   }
 
   onReturn(node: SimNode, method: string, args: string, value: string): void {
     if (method !== 'start') return;
     const result = JSON.parse(value) as { index: number; term: number; isLeader?: boolean } | null;
     if (!result?.isLeader) return;
-    this.#of(node).settles(entryKey(result.index, result.term));
-    if (this.#group.includes(node)) this.#entries.onStart(node, args, result.index, result.term);
+    this.#of(node).settles(entryKey(result));
+    this.#entries.onStart(node, args, result.index, result.term);
   }
 
   onArrival(rpc: Rpc): void {
     const server = this.#of(rpc.to);
     const { event } = this.#clock;
-    const vote = this.#reader.possibleVote(rpc);
-    for (const { term, candidateId } of vote === undefined ? this.#reader.unreadVotes(rpc) : [vote])
+    for (const { term, candidateId } of this.#reader.possibleVotes(messageOf(rpc)))
       server.hears(voteKey(term, candidateId), event);
-    const append = asAppendRequest(rpc.method, rpc.args);
-    for (const fact of append === undefined ? [] : entriesOf(append)) server.hears(fact.key, event);
-    server.snapshotIndex = Math.max(server.snapshotIndex, snapshotIndex(rpc.method, rpc.args) ?? 0);
-    this.#namesSnapshots ||= server.snapshotIndex > 0;
-    const learned = this.#learnedFor(rpc);
-    if (learned === undefined) return;
-    learned.onArrival(rpc);
-    for (const { index, term } of learned.looseIn(rpc)) server.hears(entryKey(index, term), event);
-    // A leader that crashes in `start` tells no place, and the text changes if an entry has a field such as `isCommitted`.
-    for (const { text, place } of learned.entriesIn(rpc)) {
-      server.hears(text, event);
-      if (place !== undefined) server.hears(entryKey(place.index, place.term), event);
-    }
+    for (const fact of this.#entries.readArrived(rpc).flatMap(factsOf)) server.hears(fact, event);
   }
 
   onReply(rpc: Rpc, value: string): void {
     if (!this.#doesAnybodyPersist || !this.#group.includes(rpc.to)) return;
     this.#checkVote(rpc, value);
-    const append = asAppendRequest(rpc.method, rpc.args);
-    if (append !== undefined && isSuccess(append, value)) {
-      this.#usesFigure2 = true;
-      const server = this.#of(rpc.to);
-      const compacted = this.#namesSnapshots ? server.snapshotIndex : (this.#entries.compacted ?? 0);
-      const covered = Math.max(compacted, server.lastApplied);
-      const unsaved = entriesOf(append).find(({ index, key }) => index > covered && !server.hasPersisted(key));
-      if (unsaved !== undefined) throw this.#violation(rpc.to, unsaved.key, { index: unsaved.index })();
-    }
-    this.#checkLearnedEntries(rpc, value);
+    this.#checkEntries(rpc, value);
   }
 
   #checkVote(rpc: Rpc, value: string): void {
-    const vote = this.#reader.possibleVote(rpc);
+    const vote = this.#reader.read(messageOf(rpc), 'likely', 'candidate');
     if (vote === undefined) return;
     const server = this.#of(rpc.to);
     const { term, candidateId } = vote;
@@ -159,37 +128,26 @@ export class PersistBeforeReply implements Observer {
     const election = this.#elections.electionOf(rpc.from, term) ?? Number.POSITIVE_INFINITY;
     if (server.hasPersisted(fact) || election <= server.persistedIn) return;
     const violation = this.#violation(rpc.to, fact, { term, candidateId });
-    this.#votesInDoubt.add(this.#reader.grantIn(rpc, vote, value), () => {
+    this.#votesInDoubt.add(this.#reader.grantIn(vote, value), () => {
       throw violation();
     });
   }
 
-  #checkLearnedEntries(rpc: Rpc, value: string): void {
-    const learned = this.#learnedFor(rpc);
-    if (learned === undefined) return;
-    const reply = learned.reply(rpc, value);
-    learned.onReply(rpc, reply);
-    if (reply === undefined) return;
+  #checkEntries(rpc: Rpc, value: string): void {
+    const acknowledgment = this.#entries.readReply(rpc, value);
+    if (acknowledgment === undefined) return;
     const server = this.#of(rpc.to);
-    const covered = Math.max(learned.compacted, server.lastApplied);
-    for (const { text, place } of learned.entriesIn(rpc)) {
+    const covered = Math.max(acknowledgment.compacted, server.lastApplied);
+    for (const entry of acknowledgment.entries) {
+      const { place } = entry;
       if (place === undefined || place.index <= covered) continue;
-      const key = entryKey(place.index, place.term);
-      if (server.hasPersisted(key) || server.hasPersisted(text)) continue;
-      const violation = this.#violation(rpc.to, key, { index: place.index });
-      this.#entriesInDoubt.add(
-        () => learned.isSuccess(reply),
-        () => {
-          throw violation();
-        },
-      );
+      if (factsOf(entry).some((fact) => server.hasPersisted(fact))) continue;
+      const violation = this.#violation(rpc.to, entryKey(place), { index: place.index });
+      this.#entriesInDoubt.add(acknowledgment.isSuccess, () => {
+        throw violation();
+      });
       return;
     }
-  }
-
-  /** Undefined for a request that needs no learning, or is not the group's. */
-  #learnedFor({ to }: Rpc): LearnedEntries | undefined {
-    return this.#usesFigure2 || !this.#group.includes(to) ? undefined : this.#entries;
   }
 
   /** @returns what makes the violation by the present reply. Most replies turn out to be refusals, and need none. */
@@ -216,13 +174,14 @@ function voteKey(term: number, candidateId: number): string {
   return `vote ${term} ${candidateId}`;
 }
 
-function entryKey(index: number | undefined, term: number | undefined): string {
+function entryKey({ index, term }: Place): string {
   return `entry ${index} ${term}`;
 }
 
-function entriesOf({ prevLogIndex, entries }: { prevLogIndex: number; entries: { term: number }[] }) {
-  return entries.map(({ term }, offset) => {
-    const index = prevLogIndex + 1 + offset;
-    return { index, key: entryKey(index, term) };
-  });
+/**
+ * An entry is known by its place and by its text. Neither is enough: a leader that crashes in `start` tells no place, and the
+ * text changes if an entry has a field such as `isCommitted`.
+ */
+function factsOf({ place, text }: CarriedEntry): string[] {
+  return [place && entryKey(place), text].filter((fact) => fact !== undefined);
 }

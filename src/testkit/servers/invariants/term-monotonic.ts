@@ -4,7 +4,8 @@ import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
 import { type Clock, evidence, PropertyViolated } from '../../lab-test/failure.ts';
-import type { MessageReader } from './message-reader.ts';
+import { isShort, messageOf } from '../messages/message.ts';
+import type { MessageReader } from '../messages/message-reader.ts';
 
 interface Terms {
   /** The term that getState last told in this incarnation. */
@@ -36,11 +37,11 @@ export class TermMonotonic implements Observer {
   }
 
   onSend(rpc: Rpc): void {
-    this.#tell(rpc.from, this.#reader.requestTerm(rpc));
+    if (isShort(rpc.args)) this.#tell(rpc.from, this.#reader.read(messageOf(rpc), 'learned')?.term);
   }
 
   onReply(rpc: Rpc, value: string): void {
-    this.#tell(rpc.to, this.#reader.replyTerm(rpc, value));
+    this.#tell(rpc.to, this.#reader.replyTerm(messageOf(rpc), value));
   }
 
   onRole(node: SimNode, term: number): void {

@@ -5,9 +5,10 @@ import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
 import type { Action } from '../../lab-test/actions/action.ts';
 import { type Clock, evidence, PropertyViolated } from '../../lab-test/failure.ts';
+import { Doubts } from '../messages/doubts.ts';
+import { messageOf } from '../messages/message.ts';
+import type { MessageReader } from '../messages/message-reader.ts';
 import type { ElectionSafety } from './election-safety.ts';
-import { Doubts } from './learned/doubts.ts';
-import type { MessageReader } from './message-reader.ts';
 
 interface Vote {
   candidateId: number;
@@ -35,7 +36,7 @@ export class VoteOnce implements Observer {
   /** A candidate has voted for itself. A server in Go breaks this if it reads its term in one critical section, and raises it in the next. */
   checkCandidacy(rpc: Rpc): void {
     const node = rpc.from;
-    const request = this.#reader.vote(rpc);
+    const request = this.#reader.read(messageOf(rpc), 'learned', 'candidate');
     const earlier = request && this.#votesOf(node).get(request.term);
     if (request === undefined || earlier === undefined || earlier.isLate) return;
     if (earlier.candidateId === request.candidateId) return;
@@ -49,12 +50,12 @@ export class VoteOnce implements Observer {
   }
 
   onReply(rpc: Rpc, value: string): void {
-    const request = this.#reader.possibleVote(rpc);
+    const request = this.#reader.read(messageOf(rpc), 'likely', 'candidate');
     if (request === undefined) return;
     const { term, candidateId } = request;
     const isLate = this.#elections.electionOf(rpc.from, term) !== undefined;
     const vote = { candidateId, incarnation: rpc.to.incarnation, event: this.#clock.event, isLate };
-    this.#doubts.add(this.#reader.grantIn(rpc, request, value), () => this.#count(rpc.to, term, vote));
+    this.#doubts.add(this.#reader.grantIn(request, value), () => this.#count(rpc.to, term, vote));
   }
 
   /** An election may show that earlier replies were grants. */

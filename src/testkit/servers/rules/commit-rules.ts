@@ -1,6 +1,6 @@
 import type { Action } from '../../lab-test/actions/action.ts';
+import type { Step } from '../messages/step.ts';
 import type { GroupModel, SeenStep } from './group-model.ts';
-import type { Step } from './step.ts';
 
 /**
  * The rules of Figures 2 and 13 about committing and applying. A log may have entries that the service never sees, so

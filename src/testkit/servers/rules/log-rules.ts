@@ -1,9 +1,9 @@
 import type { Action } from '../../lab-test/actions/action.ts';
+import { answerTo, type Call, termIn } from '../messages/call.ts';
+import { parseMessage } from '../messages/parse-message.ts';
+import type { Step } from '../messages/step.ts';
 import { EMPTY, type GroupModel, placeOf, type Tip } from './group-model.ts';
 import { marksIn } from './marks.ts';
-import { parseMessage } from './parse-message.ts';
-import type { Step } from './step.ts';
-import { answerTo, type Call, termIn } from './vocabulary.ts';
 
 /** The rules of Figures 2 and 13 about the contents of logs. */
 

@@ -1,6 +1,6 @@
+import { answerTo, type Call } from '../messages/call.ts';
+import type { Step } from '../messages/step.ts';
 import { type GroupModel, isBehind, tipOf } from './group-model.ts';
-import type { Step } from './step.ts';
-import { answerTo, type Call } from './vocabulary.ts';
 
 /** The situations in which a rule is at stake. Code that never gets into one may break its rule unnoticed. */
 export const PREMISES = {

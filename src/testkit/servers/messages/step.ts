@@ -1,12 +1,4 @@
-/** An RPC. The rules know one by the identity of this object. */
-export interface Message {
-  readonly from: number;
-  readonly to: number;
-  readonly method: string;
-  /** JSON, as is the reply. */
-  readonly args: string;
-  reply?: string;
-}
+import type { Message } from './message.ts';
 
 /** The saved state of a server. */
 export interface Saved {

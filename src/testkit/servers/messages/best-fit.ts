@@ -1,41 +1,15 @@
-import { withoutType } from '../../lab-test/go-names.ts';
-import { type Fields, numberAt, parseMessage } from './parse-message.ts';
-import { type CallKind, entriesOf, type Meanings, RequestShape } from './request-shape.ts';
-import type { Message, Step } from './step.ts';
-
-/** A request of the paper's Figures 2 and 13. A number that it lacks is NaN, so that no comparison with it holds. */
-export interface Call {
-  kind: CallKind;
-  message: Message;
-  /** `AppendEntries`, or whatever the program calls it. */
-  name: string;
-  names: Meanings;
-  term: number;
-  /** `lastLogIndex`, `prevLogIndex` or `lastIncludedIndex`, in a log whose first entry has index 1. */
-  index: number;
-  /** The difference to the index in the message. */
-  zero: number;
-  /** The term of the entry at that index. */
-  logTerm: number;
-  entries: readonly unknown[];
-  /** The index of the last entry that the call vouches for. */
-  lastIndex: number;
-  leaderCommit: number;
-}
-
-export interface Answer {
-  replyTerm: number;
-  /** `voteGranted` or `success`; undefined: the reply does not say. */
-  isAccepted: boolean | undefined;
-}
+import { type Call, callOf, type SenderRole } from './call.ts';
+import { isTag } from './contents.ts';
+import type { Message } from './message.ts';
+import { type Fields, parseMessage } from './parse-message.ts';
+import { entriesOf, RequestShape } from './request-shape.ts';
+import type { Step } from './step.ts';
 
 /** A program can invent any number of messages. */
 const SHAPES_MAX = 32;
-/** A text that tells the kinds of a program's messages apart, as in `{ type: 'vote' }`. */
-export const TAG = /^[a-z][a-z_-]{0,23}$/i;
 
-/** Reads the messages of one Raft group, in whatever words the program has. */
-export class Vocabulary {
+/** Guesses all fields of a group's requests: each shape of request is read in the way that has fitted the steps best. */
+export class BestFit {
   readonly #servers: Map<number, { position: number; term: number; isLeader: boolean; applied: number }>;
   readonly #ledTerms = new Set<number>();
   /** Null: these requests are not the paper's, as those of a pre-vote. */
@@ -74,11 +48,13 @@ export class Vocabulary {
       if (shape?.learnRequest(fields, { ...server, mayBeAhead }, this.#ledTerms)) taught.add(shape);
     }
     for (const message of step.replies) {
-      const [shape, reply] = [this.#shapeOf(message), parseMessage(message.reply ?? '')];
+      const shape = this.#shapeOf(message);
+      const reply = parseMessage(message.reply ?? '');
       if (reply && shape?.learnReply(reply, [termBefore, server.term])) taught.add(shape);
     }
     if (step.returned !== undefined && mayBeYes) {
-      const [shape, reply] = [this.#shapeOf(step.returned), parseMessage(step.returned.reply ?? '')];
+      const shape = this.#shapeOf(step.returned);
+      const reply = parseMessage(step.returned.reply ?? '');
       if (shape && reply) shape.learnYes(reply);
       if (shape && (!wasLeader || shape.meanings.yes === undefined)) taught.add(shape);
     }
@@ -89,30 +65,27 @@ export class Vocabulary {
   }
 
   /** @returns undefined for a message that is not one of the paper's, or cannot be read. */
-  read(message: Message): Call | undefined {
+  read(message: Message, role?: SenderRole): Call | undefined {
     const fields = this.#fieldsOf(message);
     const shape = fields && this.#shapes.get(this.#keyOf(message, fields));
     if (!fields || !shape || shape.meanings.term === undefined) return undefined;
     const { kind, meanings: names } = shape;
     const term = shape.numberFor('term', fields);
-    if (Number.isNaN(term)) return undefined;
+    if (Number.isNaN(term) || role === (kind === 'vote' ? 'leader' : 'candidate')) return undefined;
     const zero = kind === 'vote' && names.zero >= 0 ? names.zero : this.#zero;
-    const entries = entriesOf(fields, shape.list);
-    // A −1 may only mark the empty log of a program that counts from 1.
-    const index = Math.max(0, shape.numberFor('index', fields) - zero);
-    return {
+    return callOf(message, {
       kind,
-      message,
-      name: withoutType(message.method),
+      certainty: 'guessed',
       names,
       term,
-      index,
+      candidateId: this.#servers.get(message.from)?.position ?? Number.NaN,
+      // A −1 may only mark the empty log of a program that counts from 1.
+      index: Math.max(0, shape.numberFor('index', fields) - zero),
       zero,
       logTerm: shape.numberFor('logTerm', fields),
-      entries,
-      lastIndex: index + entries.length,
+      entries: entriesOf(fields, shape.list),
       leaderCommit: shape.numberFor('commit', fields) - names.commitZero,
-    };
+    });
   }
 
   /** Votes tell how the log is numbered until AppendEntries does. */
@@ -138,7 +111,7 @@ export class Vocabulary {
     if (this.#shapes.has(key) || this.#shapes.size >= SHAPES_MAX) return this.#shapes.get(key);
     const names = Object.keys(fields);
     const list = names.find((name) => Array.isArray(fields[name]) || fields[name] === null);
-    const hasData = Object.values(fields).some((value) => typeof value === 'string' && !TAG.test(value));
+    const hasData = Object.values(fields).some((value) => typeof value === 'string' && !isTag(value));
     const isFirstVote =
       term > (this.#firstTerm ?? 0) && ![...this.#shapes.values()].some((shape) => shape?.kind === 'vote');
     const ofLeader = hasData && list === undefined ? 'snapshot' : 'append';
@@ -155,31 +128,9 @@ export class Vocabulary {
     let key = method;
     for (const name in fields) {
       const value = fields[name];
-      const isTag = typeof value === 'boolean' || (typeof value === 'string' && TAG.test(value));
-      key += isTag ? ` ${name}=${value}` : ` ${name}`;
+      key += isTag(value) ? ` ${name}=${value}` : ` ${name}`;
     }
     this.#keys.set(fields, { method, key });
     return key;
   }
-}
-
-/** The reply to a call, as far as there is one that can be read. */
-export function answerTo({ message, names }: Call): Answer {
-  const reply = parseMessage(message.reply ?? '');
-  const flag = names.yes === undefined ? undefined : reply?.[names.yes];
-  return {
-    replyTerm: numberAt(reply, names.replyTerm),
-    isAccepted: flag === undefined ? undefined : flag === names.yesValue,
-  };
-}
-
-/** May a request carry entries that are not read, because they lie within another struct? */
-export function hidesEntries({ kind, message }: Call): boolean {
-  const isStruct = (value: unknown) => typeof value === 'object' && value !== null && !Array.isArray(value);
-  return kind === 'append' && Object.values(parseMessage(message.args) ?? {}).some(isStruct);
-}
-
-/** The term that a call gives for an index; NaN where it gives none. */
-export function termIn(call: Call, index: number): number {
-  return index === call.index ? call.logTerm : numberAt(call.entries[index - call.index - 1], call.names.entryTerm);
 }

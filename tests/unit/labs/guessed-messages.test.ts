@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { known } from '../../../src/base/assert.ts';
-import type { Message, Step } from '../../../src/testkit/servers/rules/step.ts';
-import { answerTo, Vocabulary } from '../../../src/testkit/servers/rules/vocabulary.ts';
+import { answerTo } from '../../../src/testkit/servers/messages/call.ts';
+import type { Message } from '../../../src/testkit/servers/messages/message.ts';
+import { MessageReader } from '../../../src/testkit/servers/messages/message-reader.ts';
+import type { Step } from '../../../src/testkit/servers/messages/step.ts';
 
 const QUIET: Step = {
   event: 0,
@@ -25,15 +27,15 @@ const QUIET: Step = {
 
 /** The reading of a denied vote, after a candidate has twice become leader in the step in which one arrived. */
 function isReadAsGranted(mayBeLate: boolean): boolean | undefined {
-  const vocabulary = new Vocabulary([0, 1, 2]);
+  const reader = new MessageReader([0, 1, 2]);
   const denials = [1, 2].map((term): Message => {
     const args = JSON.stringify({ term, candidateId: 0, lastLogIndex: 0, lastLogTerm: 0 });
     const denial = { from: 0, to: 1, method: 'Raft.RequestVote', args, reply: `{"term":${term},"voteGranted":false}` };
-    vocabulary.learn({ ...QUIET, role: { term, isLeader: false }, sends: [denial] });
-    vocabulary.learn({ ...QUIET, role: { term, isLeader: true }, returned: denial, mayBeLate });
+    reader.learnFromStep({ ...QUIET, role: { term, isLeader: false }, sends: [denial] });
+    reader.learnFromStep({ ...QUIET, role: { term, isLeader: true }, returned: denial, mayBeLate });
     return denial;
   });
-  return answerTo(known(vocabulary.read(known(denials[0], 'denial')), 'call')).isAccepted;
+  return answerTo(known(reader.read(known(denials[0], 'denial'), 'guessed'), 'call')).isAccepted;
 }
 
 test('a reply counts as a yes if its receiver becomes leader, unless a held goroutine may have counted an earlier one', () => {
@@ -41,29 +43,29 @@ test('a reply counts as a yes if its receiver becomes leader, unless a held goro
 });
 
 test('a candidate’s id is not mistaken for its term if it asks for votes before it has reported that term', () => {
-  const vocabulary = new Vocabulary([0, 1, 2]);
+  const reader = new MessageReader([0, 1, 2]);
   const requestOf = (from: number): Message => {
     const args = JSON.stringify({ term: 1, candidateId: from, lastLogIndex: 0, lastLogTerm: 0 });
     return { from, to: 2, method: 'Raft.RequestVote', args };
   };
-  vocabulary.learn({ ...QUIET, node: 1, role: { term: 1, isLeader: false }, sends: [requestOf(1)] });
-  vocabulary.learn({ ...QUIET, node: 0, sends: [requestOf(0)] });
-  expect(vocabulary.read(requestOf(0))?.names.term).toBe('term');
+  reader.learnFromStep({ ...QUIET, node: 1, role: { term: 1, isLeader: false }, sends: [requestOf(1)] });
+  reader.learnFromStep({ ...QUIET, node: 0, sends: [requestOf(0)] });
+  expect(reader.read(requestOf(0), 'guessed')?.names.term).toBe('term');
 });
 
 /** Lets a leader send requests, each after it has applied the entries up to the request's `commit`. */
-function lead(vocabulary: Vocabulary, node: number, term: number, requests: readonly object[]): Message[] {
+function lead(reader: MessageReader, node: number, term: number, requests: readonly object[]): Message[] {
   return requests.map((fields) => {
     const message = { from: node, to: 0, method: 'Append', args: JSON.stringify(fields) };
     const applies = fields.commit > 0 ? [fields.commit] : [];
-    vocabulary.learn({ ...QUIET, node, role: { term, isLeader: true }, applies, sends: [message] });
+    reader.learnFromStep({ ...QUIET, node, role: { term, isLeader: true }, applies, sends: [message] });
     return message;
   });
 }
 
 test('without leaderId, the prevTerm of server 1 in term 1 is not mistaken for its id', () => {
   const readIn = () => {
-    const vocabulary = new Vocabulary([0, 1, 2]);
+    const reader = new MessageReader([0, 1, 2]);
     const requests = [0, 1, 1, 1, 1, 1, 1, 1, 1, 1, 2].map((index) => ({
       term: 1,
       prevIndex: index,
@@ -71,17 +73,17 @@ test('without leaderId, the prevTerm of server 1 in term 1 is not mistaken for i
       entries: [],
       commit: index,
     }));
-    return vocabulary.read(known(lead(vocabulary, 1, 1, requests).at(-1), 'request'));
+    return reader.read(known(lead(reader, 1, 1, requests).at(-1), 'request'), 'guessed');
   };
   expect(readIn()).toMatchObject({ index: 2, logTerm: 1, leaderCommit: 2 });
 });
 
 test('a request is not read while two fields could be its term, unless they are equal', () => {
-  const vocabulary = new Vocabulary([0, 1, 2]);
+  const reader = new MessageReader([0, 1, 2]);
   const heartbeat = (id: number, term: number) => ({ a: id, b: term, c: 0, d: 0, e: [], f: 0 });
-  const [first] = lead(vocabulary, 1, 1, [heartbeat(1, 1)]);
+  const [first] = lead(reader, 1, 1, [heartbeat(1, 1)]);
   const later = { from: 2, to: 0, method: 'Append', args: JSON.stringify(heartbeat(2, 3)) };
-  expect([vocabulary.read(first)?.term, vocabulary.read(later)?.term]).toEqual([1, undefined]);
-  lead(vocabulary, 2, 3, [heartbeat(2, 3)]);
-  expect(vocabulary.read(later)?.term).toBe(3);
+  expect([reader.read(first, 'guessed')?.term, reader.read(later, 'guessed')?.term]).toEqual([1, undefined]);
+  lead(reader, 2, 3, [heartbeat(2, 3)]);
+  expect(reader.read(later, 'guessed')?.term).toBe(3);
 });

@@ -1,7 +1,6 @@
 import { known } from '../../../base/assert.ts';
+import type { CallKind, Meanings } from './call.ts';
 import { type Fields, numberAt } from './parse-message.ts';
-
-export type CallKind = 'vote' | 'append' | 'snapshot';
 
 /** The state of a server when it sends a request. */
 export interface Sender {
@@ -10,26 +9,6 @@ export interface Sender {
   applied: number;
   /** True if the server may already be in the next term. */
   mayBeAhead: boolean;
-}
-
-/** The names of the fields that have the paper's meanings. Undefined: no field has that one. */
-export interface Meanings {
-  term: string | undefined;
-  /** `lastLogIndex`, `prevLogIndex` or `lastIncludedIndex`. */
-  index: string | undefined;
-  /** The term of the entry at that index. */
-  logTerm: string | undefined;
-  commit: string | undefined;
-  entryTerm: string | undefined;
-  replyTerm: string | undefined;
-  /** The field of the reply that means yes, and its value then. */
-  yes: string | undefined;
-  yesValue: boolean | number;
-  /** The index and the commit index that stand for an empty log: −1, 0 or 1. */
-  zero: number;
-  commitZero: number;
-  /** True once index 0 has stood for an empty log. */
-  hasZero: boolean;
 }
 
 const ROLES = ['term', 'index', 'logTerm', 'commit'] as const;

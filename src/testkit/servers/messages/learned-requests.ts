@@ -1,9 +1,9 @@
-import { remembered } from '../../../../base/remembered.ts';
-import type { Rpc } from '../../../../harness/network/rpc.ts';
-import type { SimNode } from '../../../../harness/nodes/sim-node.ts';
-import type { Observer } from '../../../../harness/observer.ts';
-import type { Clock, Sighting } from '../../../lab-test/failure.ts';
+import { remembered } from '../../../base/remembered.ts';
+import type { Sighting } from '../../lab-test/failure.ts';
+import { type Call, callOf, type SenderRole } from './call.ts';
 import { type Contents, replyContents, requestContents } from './contents.ts';
+import type { Message } from './message.ts';
+import { TermField } from './term-field.ts';
 import { haveSameForm, type Reply, YesPattern } from './yes-pattern.ts';
 
 /** A program can invent any number of messages. */
@@ -11,33 +11,10 @@ const SHAPES_MAX = 64;
 /** A leader's later requests, and a server's later replies in a term, teach nothing new. */
 const LESSONS_PER_ROLE = 16;
 
-/** Finds the term in one kind of message: it is the number that equals its sender's term most often. */
-class TermField {
-  /** Each server counts once in each term, so that a long term proves no more than a short one. */
-  readonly #lessons = new Set<string>();
-  readonly #scores = new Map<string, number>();
-  #best: string[] = [];
-
-  learn({ numbers }: Contents, sender: number, term: number): void {
-    const before = this.#lessons.size;
-    if (term <= 0 || this.#lessons.add(`${sender} ${term}`).size === before) return;
-    for (const [path, value] of numbers) if (value === term) this.#scores.set(path, (this.#scores.get(path) ?? 0) + 1);
-    const most = Math.max(...this.#scores.values());
-    const best = [...this.#scores.keys()].filter((path) => this.#scores.get(path) === most);
-    this.#best = most * 2 > this.#lessons.size ? best : [];
-  }
-
-  /** Undefined while several fields fit equally well, unless they have the same value in this message. */
-  read({ numbers }: Contents): number | undefined {
-    const term = numbers.get(this.#best[0] ?? '');
-    return this.#best.every((path) => numbers.get(path) === term) ? term : undefined;
-  }
-}
-
 interface Shape {
   method: string;
   /** Who sent it first. `newcomer`: a server sent it before any election, as it does a pre-vote. */
-  sender: 'leader' | 'candidate' | 'newcomer';
+  sender: SenderRole | 'newcomer';
   term: TermField;
   replyTerm: TermField;
 }
@@ -59,22 +36,17 @@ class Server {
   readonly asked = new Set<string>();
   readonly candidacyIn = remembered((_term: number): Candidacy => ({ replies: [], wasAsked: false }));
   /** The servers that have answered a request of this one which could not be read. Each may have voted for it. */
-  readonly mayHaveVoted = new Map<SimNode, Sighting>();
-}
-
-interface Stepping extends Clock {
-  readonly holds: { mayHold(node: SimNode): boolean };
+  readonly mayHaveVoted = new Map<number, Sighting>();
 }
 
 /**
  * Learns a group's requests from what its servers do, and reads no name. RequestVote is the request that servers send while
  * they do not lead, and whose replies make them leaders. If two kinds of request fit, it reads nothing.
  */
-export class LearnedRequests implements Observer {
+export class LearnedRequests {
   readonly grants = new YesPattern();
-  readonly #world: Stepping;
-  readonly #group: readonly SimNode[];
-  readonly #servers: ReadonlyMap<SimNode, Server>;
+  readonly #group: readonly number[];
+  readonly #servers: ReadonlyMap<number, Server>;
   readonly #shapes = new Map<string, Shape>();
   /** The methods that only leaders call. */
   #leadersMethods = new Set<string>();
@@ -85,13 +57,12 @@ export class LearnedRequests implements Observer {
   /** Some servers begin in term 1, and some start an election at once. */
   #firstTerm: number | undefined;
   /** The messages of the present step. A server reports its role only after them. */
-  #sends: Rpc[] = [];
-  #replies: { rpc: Rpc; value: string }[] = [];
+  #sends: Message[] = [];
+  #replies: { message: Message; value: string }[] = [];
   /** Undefined unless the server has reported its role in the present step. */
   #wasLeader: boolean | undefined;
 
-  constructor(world: Stepping, group: readonly SimNode[]) {
-    this.#world = world;
+  constructor(group: readonly number[]) {
     this.#group = group;
     this.#servers = new Map(group.map((node) => [node, new Server()]));
   }
@@ -101,49 +72,61 @@ export class LearnedRequests implements Observer {
     return Boolean(this.#voteShape);
   }
 
-  /** The term in which a request asks for a vote. That is only a guess until a reply has been read as a grant. */
-  voteTerm(rpc: Rpc): number | undefined {
-    if (rpc.method !== this.#voteShape?.method) return undefined;
-    const [shape, contents] = this.#lookUp(rpc);
+  /** Reads only the term, and takes every request of a leader for an AppendEntries. */
+  read(message: Message, role?: SenderRole): Call | undefined {
+    const voteTerm = role === 'leader' ? undefined : this.voteTerm(message);
+    if (voteTerm !== undefined) {
+      const certainty = this.#isConfirmed ? 'learned' : 'likely';
+      return callOf(message, { kind: 'vote', certainty, term: voteTerm, candidateId: this.positionOf(message.from) });
+    }
+    if (role === 'candidate' || !this.#isConfirmed || !this.#voteShape) return undefined;
+    const [shape, contents] = this.#lookUp(message);
+    const term = shape && shape.sender === 'leader' ? shape.term.read(contents) : undefined;
+    if (term === undefined) return undefined;
+    // In a leader's request without a term, another number may have looked like one.
+    return callOf(message, {
+      kind: 'append',
+      certainty: term === this.ledIn(message.from) ? 'learned' : 'likely',
+      term,
+    });
+  }
+
+  /** The term in which a request asks for a vote. */
+  voteTerm(message: Message): number | undefined {
+    if (message.method !== this.#voteShape?.method) return undefined;
+    const [shape, contents] = this.#lookUp(message);
     return shape && shape === this.#voteShape ? shape.term.read(contents) : undefined;
   }
 
   /** The numbers of a request that cannot be read now, but whose copy may later be read as a RequestVote. */
-  unreadNumbers(rpc: Rpc): number[] {
-    if (this.#voteShape === null || (this.#voteShape && rpc.method !== this.#voteShape.method)) return [];
-    const [shape, contents] = this.#lookUp(rpc);
+  unreadNumbers(message: Message): number[] {
+    if (this.#voteShape === null || (this.#voteShape && message.method !== this.#voteShape.method)) return [];
+    const [shape, contents] = this.#lookUp(message);
     const isUnread = shape ? shape === this.#voteShape && shape.term.read(contents) === undefined : !this.#voteShape;
-    return isUnread ? [...(requestContents(rpc.args)?.numbers.values() ?? [])] : [];
+    return isUnread ? [...(requestContents(message.args)?.numbers.values() ?? [])] : [];
   }
 
-  /** The term of a request that is known to be a candidate's or a leader's. */
-  termOf(rpc: Rpc, sender: 'candidate' | 'leader'): number | undefined {
+  /** The term in the reply to a candidate's or a leader's request, if it is the request's or the server's own. */
+  replyTerm(message: Message, value: string): number | undefined {
     if (!this.#isConfirmed || !this.#voteShape) return undefined;
-    const [shape, contents] = this.#lookUp(rpc);
-    return shape && shape.sender === sender ? shape.term.read(contents) : undefined;
-  }
-
-  /** The term in the reply to such a request, if it is the request's or the server's own. */
-  replyTerm(rpc: Rpc, value: string): number | undefined {
-    if (!this.#isConfirmed || !this.#voteShape) return undefined;
-    const [shape, request] = this.#lookUp(rpc);
+    const [shape, request] = this.#lookUp(message);
     const reply = replyContents(value);
     if (shape === undefined || shape.sender === 'newcomer' || reply === undefined) return undefined;
     const term = shape.replyTerm.read(reply);
-    return term === this.#servers.get(rpc.to)?.term || term === shape.term.read(request) ? term : undefined;
+    return term === this.#servers.get(message.to)?.term || term === shape.term.read(request) ? term : undefined;
   }
 
-  positionOf(node: SimNode): number {
+  positionOf(node: number): number {
     return this.#group.indexOf(node);
   }
 
   /** The last term in which a server has led; 0: none. */
-  ledIn(node: SimNode): number {
+  ledIn(node: number): number {
     return this.#servers.get(node)?.ledIn ?? 0;
   }
 
   /** A reply that is being sent now. */
-  reply({ from, to }: Rpc, value: string, term: number, index = Number.NaN): Reply {
+  reply({ from, to }: Message, value: string, term: number, index = Number.NaN): Reply {
     return {
       value,
       term,
@@ -155,46 +138,46 @@ export class LearnedRequests implements Observer {
   }
 
   /** The servers that may have voted for a candidate in a term; undefined if that is unknown. */
-  votersOf(node: SimNode, term: number): Sighting[] | undefined {
+  votersOf(node: number, term: number): Sighting[] | undefined {
     const server = this.#servers.get(node);
     if (server === undefined || !this.#isConfirmed || !this.#voteShape) return undefined;
     const voters = new Map(server.mayHaveVoted);
     for (const reply of server.candidacyIn(term).replies)
-      if (!this.grants.isNo(reply) && !voters.has(reply.node)) voters.set(reply.node, reply);
+      if (!this.grants.isNo(reply) && !voters.has(reply.node.id)) voters.set(reply.node.id, reply);
     voters.delete(node);
     return [...voters.values()];
   }
 
-  onBoot(node: SimNode): void {
+  onBoot(node: number): void {
     const server = this.#servers.get(node);
     if (server !== undefined) server.isLeader = false;
   }
 
-  onSend(rpc: Rpc): void {
-    if (this.#servers.has(rpc.from) && this.#servers.has(rpc.to)) this.#sends.push(rpc);
+  onSend(message: Message): void {
+    if (this.#servers.has(message.from) && this.#servers.has(message.to)) this.#sends.push(message);
   }
 
-  onArrival(rpc: Rpc): void {
-    const term = this.voteTerm(rpc);
-    const server = this.#servers.get(rpc.to);
-    if (term !== undefined && server !== undefined && rpc.from !== rpc.to) server.candidacyIn(term).wasAsked = true;
+  onArrival(message: Message): void {
+    const term = this.voteTerm(message);
+    const server = this.#servers.get(message.to);
+    if (term !== undefined && server !== undefined && message.from !== message.to)
+      server.candidacyIn(term).wasAsked = true;
   }
 
-  onReply(rpc: Rpc, value: string): void {
-    const caller = this.#servers.get(rpc.from);
-    if (caller === undefined || !this.#servers.has(rpc.to)) return;
-    this.#replies.push({ rpc, value });
-    if (this.#voteShape === null || this.#leadersMethods.has(rpc.method)) return;
-    const [shape, contents] = this.#lookUp(rpc);
+  onReply(message: Message, value: string, sighting: Sighting): void {
+    const caller = this.#servers.get(message.from);
+    if (caller === undefined || !this.#servers.has(message.to)) return;
+    this.#replies.push({ message, value });
+    if (this.#voteShape === null || this.#leadersMethods.has(message.method)) return;
+    const [shape, contents] = this.#lookUp(message);
     if (shape !== undefined && shape.sender !== 'candidate') return;
     const term = shape?.term.read(contents);
-    const sighting = { node: rpc.to, event: this.#world.event };
-    if (term === undefined) caller.mayHaveVoted.set(rpc.to, sighting);
-    else if (rpc.to !== rpc.from)
-      caller.candidacyIn(term).replies.push({ ...this.reply(rpc, value, term), ...sighting });
+    if (term === undefined) caller.mayHaveVoted.set(message.to, sighting);
+    else if (message.to !== message.from)
+      caller.candidacyIn(term).replies.push({ ...this.reply(message, value, term), ...sighting });
   }
 
-  onRole(node: SimNode, term: number, isLeader: boolean): void {
+  onRole(node: number, term: number, isLeader: boolean): void {
     const server = this.#servers.get(node);
     if (server === undefined) return;
     this.#firstTerm ??= this.#sends.length > 0 ? 0 : term;
@@ -205,33 +188,36 @@ export class LearnedRequests implements Observer {
     this.#learnFromVictory(server.candidacyIn(term));
   }
 
-  onStepEnd(node: SimNode): void {
+  /** @param reportsChanges tells whether the server would have reported a new role in this step. */
+  onStepEnd(node: number, reportsChanges: () => boolean): void {
     const wasLeader = this.#wasLeader;
     this.#wasLeader = undefined;
     if (this.#sends.length === 0 && this.#replies.length === 0) return;
-    const [sends, replies] = [this.#sends, this.#replies];
-    [this.#sends, this.#replies] = [[], []];
+    const sends = this.#sends;
+    const replies = this.#replies;
+    this.#sends = [];
+    this.#replies = [];
     const server = this.#servers.get(node);
     // A server that has crashed within the step, or whose goroutine is held, may be in a role that it has not reported.
-    const isRoleKnown = wasLeader !== undefined || (node.isAlive && !this.#world.holds.mayHold(node));
+    const isRoleKnown = wasLeader !== undefined || reportsChanges();
     if (server === undefined || !isRoleKnown || this.#firstTerm === undefined) return;
-    for (const rpc of wasLeader ? [] : sends)
-      if (!server.isLeader || server.sent++ < LESSONS_PER_ROLE) this.#learnFromRequest(rpc, server);
-    for (const { rpc, value } of replies) {
+    for (const message of wasLeader ? [] : sends)
+      if (!server.isLeader || server.sent++ < LESSONS_PER_ROLE) this.#learnFromRequest(message, server);
+    for (const { message, value } of replies) {
       if (server.isLeader || server.sent++ >= LESSONS_PER_ROLE) continue;
       const reply = replyContents(value);
-      if (reply !== undefined) this.#lookUp(rpc)[0]?.replyTerm.learn(reply, node.id, server.term);
+      if (reply !== undefined) this.#lookUp(message)[0]?.replyTerm.learn(reply, node, server.term);
     }
   }
 
-  #learnFromRequest({ from, method, args }: Rpc, server: Server): void {
+  #learnFromRequest({ from, method, args }: Message, server: Server): void {
     const contents = requestContents(args);
     // A candidate may repeat its request, even when the election is over.
     if (contents === undefined || server.asked.has(args)) return;
     const sender = server.isLeader ? 'leader' : server.term > (this.#firstTerm ?? 0) ? 'candidate' : 'newcomer';
     const key = method + contents.shape;
     const shape = this.#shapes.get(key) ?? this.#add(key, method, sender);
-    if (shape?.sender === sender) shape.term.learn(contents, from.id, server.term);
+    if (shape?.sender === sender) shape.term.learn(contents, from, server.term);
     else if (shape === undefined || shape === this.#voteShape) this.#voteShape = null;
     if (shape?.sender === 'candidate') server.asked.add(args);
   }
@@ -263,7 +249,7 @@ export class LearnedRequests implements Observer {
     for (const reply of replies) this.grants.learn(reply);
   }
 
-  #lookUp({ from, to, method, args }: Rpc): [Shape, Contents] | [undefined, undefined] {
+  #lookUp({ from, to, method, args }: Message): [Shape, Contents] | [undefined, undefined] {
     const contents = this.#servers.has(from) && this.#servers.has(to) ? requestContents(args) : undefined;
     const shape = contents && this.#shapes.get(method + contents.shape);
     return contents && shape ? [shape, contents] : [undefined, undefined];

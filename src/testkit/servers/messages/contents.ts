@@ -1,5 +1,4 @@
-import { parseMessage } from '../../rules/parse-message.ts';
-import { TAG } from '../../rules/vocabulary.ts';
+import { parseMessage } from './parse-message.ts';
 
 /** The values of a message by their types. A field's path serves only to find the same field in other messages. */
 export interface Contents {
@@ -16,8 +15,14 @@ export interface Contents {
 /** A program can nest its messages without end. */
 const DEPTH_MAX = 3;
 const FIELDS_MAX = 32;
+const TAG = /^[a-z][a-z_-]{0,23}$/i;
 
 const remembered = new WeakMap<object, Contents>();
+
+/** Is it a flag or a word that may tell the kinds of a program's messages apart, as in `{ type: 'vote' }`? */
+export function isTag(value: unknown): boolean {
+  return typeof value === 'boolean' || (typeof value === 'string' && TAG.test(value));
+}
 
 export function requestContents(args: string): Contents | undefined {
   const fields = parseMessage(args);
@@ -50,8 +55,7 @@ function collect(contents: Contents, struct: object, prefix: string, depth: numb
       if (depth < DEPTH_MAX) collect(contents, value, path, depth + 1);
     } else {
       contents.others.set(path, value);
-      if (typeof value === 'boolean' || (typeof value === 'string' && TAG.test(value)))
-        contents.shape += `${path}=${value}`;
+      if (isTag(value)) contents.shape += `${path}=${value}`;
       else contents.hasData ||= Boolean(value);
     }
   }
