@@ -93,6 +93,13 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
     expect(screen.join(' ')).not.toMatch(/points?\b|skipped/);
   });
 
+  test.runIf(HAS_TERMINAL)('an error of the course’s tests that points to no code suggests our tests', async () => {
+    const cwd = lockHandout();
+    appendFileSync(join(cwd, 'lock_test.go'), ADDED_TEST);
+    const screen = await smallTerminal('labs test --jobs 1', cwd).screen();
+    expect(screen.join(' ')).toMatch(/not yet.* next: labs test \S+ --no-originals +# runs our tests/);
+  });
+
   // `one-verdict.test.ts` has the native machine with `select {}`.
   test.each([
     ['native', POLLS, '; 1 skipped'],
