@@ -30,7 +30,7 @@ export function withStore(general: PassagesByRole, traced: Traced): PassagesByRo
   const restore = trail && trail.failure.kind !== 'performance' ? ofRestore(trace, trail) : [];
   const { rule } = full.wrongStep ?? {};
   // The run does not show whether the saving or the restoring has lost something.
-  if (rule === 'restore-snapshot') {
+  if (rule === 'services.linearizability/restore-snapshot') {
     const coders = restore.flatMap(({ subjects, isAside }) => (isAside ? [] : { subjects }));
     return { ...general, [cause.place ? 'snapshot' : 'restore']: coders };
   }

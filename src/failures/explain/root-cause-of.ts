@@ -163,7 +163,7 @@ function keysOf(failure: RunFailure, rule?: RuleName, place?: ProvedPlace, own?:
   if (race !== undefined) return [race.cause, ...(race.object ? [`data race on ${race.object}`] : [])];
   if (thrown !== undefined && cause !== 'deadlock') return own ? [`crash at ${keyOf(own)}`] : [];
   if (place === undefined) return rule ? [`rule ${rule}`] : [];
-  return [`rule ${rule ?? property} at ${keyOf(place)}`, keyOf(place)];
+  return [`rule ${rule ?? failure.rule ?? property} at ${keyOf(place)}`, keyOf(place)];
 }
 
 function having(certainty: Certainty, line: QuotedLine): QuotedLine {

@@ -130,7 +130,7 @@ function serverCallWait(
       node,
       text: describeAction(action),
       criteria,
-      mistake: { event, action, ...(method === 'snapshot' && { rule: 'unlock-to-apply' }) },
+      mistake: { event, action, ...(method === 'snapshot' && { rule: 'all.no-deadlock/unlock-to-apply' }) },
     };
   }
   const isOverdue = (deposalAfter(run, step) ?? Number.POSITIVE_INFINITY) <= eventBeforeEnd(run, DEPOSED_MS);
@@ -140,7 +140,7 @@ function serverCallWait(
     node,
     text: describeAction(action),
     criteria,
-    mistake: { event, action, rule: 'stop-waiting', isOmission: true, isBlocked: true },
+    mistake: { event, action, rule: 'replicated.progress/stop-waiting', isOmission: true, isBlocked: true },
   };
 }
 

@@ -53,7 +53,10 @@ function wonInVain({ run, servers }: Group, elections: readonly (readonly RaftCa
     node: last.from,
     text: describeAction(action),
     criteria: [{ event: last.event, ...WINNING }],
-    mistake: won.length < TIMES_MIN ? undefined : { event: last.event, action, rule: 'count-voters', ...WINNING },
+    mistake:
+      won.length < TIMES_MIN
+        ? undefined
+        : { event: last.event, action, rule: 'raft.leader-needs-a-majority', ...WINNING },
   };
 }
 
@@ -84,7 +87,7 @@ function startsNoElection({ run, calls, since }: Group, node: number): Wait {
       node,
       text: describeAction(action),
       criteria,
-      mistake: { event: first.replied, action, rule: 'reset-timer', effect: 'clock' },
+      mistake: { event: first.replied, action, rule: 'raft.leader-election/reset-timer', effect: 'clock' },
     };
   }
   const isMute = run.record.messages.every(({ from }) => from !== node);
@@ -99,7 +102,9 @@ function startsNoElection({ run, calls, since }: Group, node: number): Wait {
     node,
     text: describeAction(action),
     criteria,
-    mistake: isAlone ? { event: last.event, action, rule: 'start-election', isOmission: true } : undefined,
+    mistake: isAlone
+      ? { event: last.event, action, rule: 'raft.leader-election/start-election', isOmission: true }
+      : undefined,
   };
 }
 
@@ -167,7 +172,7 @@ function interruption({ run, present, calls, since }: Group): Wait[] {
     text: describeAction(deposing),
     criteria: heard?.arrived === undefined ? [] : [{ event: heard.arrived, effect: 'clock', isUnchecked: true }],
     sends: call && unended(call),
-    mistake: heard && { event, action: deposing, rule: 'keep-leader', effect: 'send' },
+    mistake: heard && { event, action: deposing, rule: 'raft.term-stability', effect: 'send' },
   };
   const last = before.at(-1);
   const silenceMs = atMs - msAt(run, last?.sent ?? since);
@@ -189,8 +194,8 @@ function interruption({ run, present, calls, since }: Group): Wait[] {
   const lastStep = Math.max(last.sent, run.changesOf(leader).findLast(({ at }) => at < event)?.at ?? 0);
   const found: Wait['mistake'] =
     awaited === undefined
-      ? { event: lastStep, action, rule: 'send-heartbeats', isOmission: true }
-      : { event: awaited.sent, action, rule: 'call-in-parallel', effect: 'send' };
+      ? { event: lastStep, action, rule: 'raft.term-stability/send-heartbeats', isOmission: true }
+      : { event: awaited.sent, action, rule: 'raft.leader-election/call-in-parallel', effect: 'send' };
   const silent: Wait = {
     node: leader,
     text: describeAction(action),

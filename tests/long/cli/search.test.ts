@@ -42,12 +42,12 @@ test('a search goes on after failures, and reports only a new cause, with a repl
     const { runs, exitCode } = await runsOf(folder, 'test', '3B', '--search', '--jobs', jobs, '--no-cache');
     expect(exitCode).toBe(1);
     const counted = runs.flatMap(({ id, failure }) => (id === '3B/search' ? [] : failure?.rootCause?.rule));
-    expect(counted).toContain(STEP_RULES['truncate-on-conflict']);
+    expect(counted).toContain(STEP_RULES['raft.leader-completeness/truncate-on-conflict']);
     return runs.filter(({ id }) => id === '3B/search');
   };
   const runs = await search('2');
   const finds = runs.filter(({ failure }) => failure !== null);
-  expect(finds.map(({ failure }) => failure.rootCause.rule)).toEqual([STEP_RULES['own-term']]);
+  expect(finds.map(({ failure }) => failure.rootCause.rule)).toEqual([STEP_RULES['raft.leader-completeness/own-term']]);
   expect((await search('1')).map(({ digest }) => digest)).toEqual(runs.map(({ digest }) => digest));
   const find = finds.find(({ strategy }) => strategy?.startsWith('without.'));
   const { runs: again } = await runsOf(folder, 'replay', find.failure.replay.split(' ')[2]);

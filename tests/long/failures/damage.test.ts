@@ -25,7 +25,7 @@ test('a variable that a restart changes is named with both values', async () => 
   expect(
     await mistakeIn('snapshots/snapshot-all-crash', 'raft/server.ts', 'new Log(saved.lastIncludedIndex,', 'new Log(0,'),
   ).toMatchInlineSnapshot(
-    `"restore: server 0 restarts with log.lastIncludedIndex 0, although it was 9 after its last step that saved the state | this.log = new Log(0, saved.lastIncludedTerm, saved.log);"`,
+    `"raft.durability: server 0 restarts with log.lastIncludedIndex 0, although it was 9 after its last step that saved the state | this.log = new Log(0, saved.lastIncludedTerm, saved.log);"`,
   );
 });
 
@@ -51,7 +51,7 @@ test('an entry at a wrong index is blamed on the follower that stores it there',
   expect(
     await mistakeIn('log/rejoin', 'raft/append-entries.ts', 'log.truncateFrom(index);', 'log.truncateFrom(index + 1);'),
   ).toMatchInlineSnapshot(
-    `"keep-index: server 2 stores {term: 2, command: "command 5"} at index 3 of log.entries, although it belongs at index 2 | this.entries.push(...entries);"`,
+    `"raft.state-machine-safety/keep-index: server 2 stores {term: 2, command: "command 5"} at index 3 of log.entries, although it belongs at index 2 | this.entries.push(...entries);"`,
   );
 });
 
@@ -59,7 +59,7 @@ test('an entry at a wrong index is blamed on the leader if its request says so',
   expect(
     await mistakeIn('log/basic-agree', 'raft/leader.ts', 'entriesFrom(nextIndex,', 'entriesFrom(1,'),
   ).toMatchInlineSnapshot(
-    `"true-append-request: server 2 sends AppendEntries with prevLogIndex 1, so that its entry at index 1 arrives as index 2 | entries"`,
+    `"raft.state-machine-safety/true-append-request: server 2 sends AppendEntries with prevLogIndex 1, so that its entry at index 1 arrives as index 2 | entries"`,
   );
 });
 
@@ -67,10 +67,10 @@ test('a snapshot that moves or drops later entries is blamed where the log is tr
   const trims = (to: string) =>
     mistakeIn('snapshots/snapshot-basic', 'raft/log.ts', TRIMS, `this.entries.slice(${to})`);
   expect(await trims('index - this.lastIncludedIndex - 1')).toMatchInlineSnapshot(
-    `"trim-at-index: server 2 trims its log, and then has {term: 1, …} at index 10 of log.entries, although it belongs at index 9 | this.entries = this.entries.slice(index - this.lastIncludedIndex - 1);"`,
+    `"raft.state-machine-safety/trim-at-index: server 2 trims its log, and then has {term: 1, …} at index 10 of log.entries, although it belongs at index 9 | this.entries = this.entries.slice(index - this.lastIncludedIndex - 1);"`,
   );
   expect(await trims('index')).toMatchInlineSnapshot(
-    `"trim-at-index: server 2 takes a snapshot up to index 19, and drops the entries up to index 26 from log.entries | this.entries = this.entries.slice(index);"`,
+    `"raft.state-machine-safety/trim-at-index: server 2 takes a snapshot up to index 19, and drops the entries up to index 26 from log.entries | this.entries = this.entries.slice(index);"`,
   );
 });
 
@@ -78,9 +78,11 @@ test('wrong data in a snapshot is followed back to the disk or the request in wh
   const name = 'snapshots/snapshot-install';
   expect(
     await mistakeIn(name, 'raft/server.ts', 'saveState(this.encodeState())', "save(this.encodeState(), '')"),
-  ).toMatchInlineSnapshot(`"save-snapshot: server 2 replaces its saved snapshot up to index 9 with an empty snapshot"`);
+  ).toMatchInlineSnapshot(
+    `"raft.durability/save-snapshot: server 2 replaces its saved snapshot up to index 9 with an empty snapshot"`,
+  );
   expect(await mistakeIn(name, 'raft/leader.ts', 'readSnapshot()', 'readState()')).toMatchInlineSnapshot(
-    `"send-snapshot: server 2 sends InstallSnapshot with other data than its saved snapshot up to index 9 | data"`,
+    `"raft.state-machine-safety/send-snapshot: server 2 sends InstallSnapshot with other data than its saved snapshot up to index 9 | data"`,
   );
 });
 
@@ -93,7 +95,7 @@ test('a wrong term for a snapshot is blamed where it is written, not where entri
       'log, lastIncludedIndex, args.term)',
     ),
   ).toMatchInlineSnapshot(
-    `"snapshot-term: server 0 trims its log up to index 9 with log.lastIncludedTerm 2, although that entry has term 1 | this.lastIncludedTerm = term;"`,
+    `"raft.follows-paper/snapshot-term: server 0 trims its log up to index 9 with log.lastIncludedTerm 2, although that entry has term 1 | this.lastIncludedTerm = term;"`,
   );
 });
 
@@ -106,7 +108,7 @@ test('a deposed leader that goes on after a reply is blamed for acting on the re
       'true',
     ),
   ).toMatchInlineSnapshot(
-    `"late-reply: server 2 acts on a stale reply to its AppendEntries of term 1, and sends AppendEntries with term 2, although it was not elected in that term"`,
+    `"raft.follows-paper/late-reply: server 2 acts on a stale reply to its AppendEntries of term 1, and sends AppendEntries with term 2, although it was not elected in that term"`,
   );
 });
 
@@ -114,7 +116,7 @@ test('a log that is never trimmed is blamed on the first snapshot', async () => 
   expect(
     await mistakeIn('snapshots/snapshot-basic', 'raft.ts', 'log.discardThrough(index, log.termAt(index));', ''),
   ).toMatchInlineSnapshot(
-    `"trim-log: server 0 gets a snapshot up to index 9 from its service, and its saved state does not get smaller"`,
+    `"raft.log-compaction: server 0 gets a snapshot up to index 9 from its service, and its saved state does not get smaller"`,
   );
 });
 
@@ -122,7 +124,7 @@ test('an entry that is never committed is not blamed on a matchIndex that the ru
   const from = 'recordMatch(server, peer, args.prevLogIndex + args.entries.length);';
   const to = 'server.nextIndex[peer] = args.prevLogIndex + args.entries.length + 1;';
   expect(await mistakeIn('log/basic-agree', 'raft/leader.ts', from, to)).toMatchInlineSnapshot(
-    `"count-replicas: server 2 knows that 3 of 3 servers have index 1, and still sends leaderCommit 0 | if (n === server.commitIndex || !mayCommitByCounting(server, n)) return;"`,
+    `"raft.commit-needs-a-majority: server 2 knows that 3 of 3 servers have index 1, and still sends leaderCommit 0 | if (n === server.commitIndex || !mayCommitByCounting(server, n)) return;"`,
   );
 });
 
@@ -132,7 +134,7 @@ test('a snapshot that is erased after a restart is blamed on the restart that ha
     persist(): void { this.persistWithSnapshot(this.snapshot); }
     ${from} this.snapshot = snapshot;`;
   expect(await mistakeIn('snapshots/vote-after-snapshot', 'raft/server.ts', from, to)).toMatchInlineSnapshot(
-    `"reload-snapshot: server 1 restarts with snapshot "", although it held the saved snapshot before | this.lastApplied = saved.lastIncludedIndex;"`,
+    `"raft.durability/reload-snapshot: server 1 restarts with snapshot "", although it held the saved snapshot before | this.lastApplied = saved.lastIncludedIndex;"`,
   );
 });
 

@@ -131,8 +131,8 @@ test('an empty snapshot counts as saved only if the persister stores what it is 
     const full = explainRun(record, null, { ...sources, submission: { folder, texts } });
     return (firstBroken(STATE, { run: full.explanation.run, code: full.code, failure }) ?? []).map(({ rule }) => rule);
   };
-  expect(rulesWith('ps.data = data')).toContain('save-snapshot');
-  expect(rulesWith('if data != nil { ps.data = data }')).not.toContain('save-snapshot');
+  expect(rulesWith('ps.data = data')).toContain('raft.durability/save-snapshot');
+  expect(rulesWith('if data != nil { ps.data = data }')).not.toContain('raft.durability/save-snapshot');
 });
 
 test.skipIf(!hasGo())('a sentence about one goroutine does not introduce the lines of another', async () => {

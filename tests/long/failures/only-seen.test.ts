@@ -86,5 +86,7 @@ test('after a build error, labs explain does not claim that labs test has never 
 
 test('a lock that ignores a refusal on a reliable network hears nothing of ErrMaybe', async () => {
   const patch = { file: 'lock/lock.ts', find: "version)) === 'OK'", replace: 'version))' };
-  expect(await mistakeWith('kvsrv/many-clients-reliable', [patch])).toMatchObject({ rule: 'lock-refused' });
+  expect(await mistakeWith('kvsrv/many-clients-reliable', [patch])).toMatchObject({
+    rule: 'lock.mutual-exclusion/refused',
+  });
 });

@@ -63,14 +63,14 @@ describe.skipIf(!hasGo()).each(MACHINES)('the explanation of a handout’s own t
   test('a wrong vote is named, also without statements', async () => {
     expect((await explained('TestBacksAnybody', 'events')).blamed).toMatchInlineSnapshot(`
       [
-        "up-to-date: server 2 votes for server 1, whose log ends with index 1 of term 1, although it has index 2 of term 1",
+        "raft.election-restriction: server 2 votes for server 1, whose log ends with index 1 of term 1, although it has index 2 of term 1",
       ]
     `);
   });
 
   test('a missing step is named', async () => {
     expect((await explained('TestIdle')).blamed).toEqual([
-      'apply: server 1 learns that index 1 is committed, and leaves passed at 0',
+      'raft.followers-catch-up/apply: server 1 learns that index 1 is committed, and leaves passed at 0',
     ]);
   });
 

@@ -87,7 +87,7 @@ test('a wrong vote is found although a request was sent before the first electio
   const early = record.messages.push({ from: node, to: vote.to, method: vote.method, args, sent: event }) - 1;
   record.steps.splice(at, 0, { event, atMs, node, told: 'timer', sends: [early] });
   const { keyEvents } = new Explanation(new RecordedRun(record), failure);
-  expect(keyEvents.find(({ role }) => role === 'mistake')?.rule).toBe('up-to-date');
+  expect(keyEvents.find(({ role }) => role === 'mistake')?.rule).toBe('raft.election-restriction');
 });
 
 test('a screen announces a history only if one of its rows fits', async () => {
@@ -156,7 +156,7 @@ test('a map in a command is not shown as a text', () => {
 
 test('the hints that a single server can get speak of neither leaders nor snapshots', () => {
   const { hint } = advise({ failure: { property: NO_UNCAUGHT_ERROR, thrown: 'assignment to entry in nil map' } });
-  for (const text of [hint, RULES['err-maybe']]) expect(text).not.toMatch(/leader|snapshot/i);
+  for (const text of [hint, RULES['kvsrv.maybe-after-retry']]) expect(text).not.toMatch(/leader|snapshot/i);
 });
 
 describe.skipIf(!hasGo())('in Go', () => {

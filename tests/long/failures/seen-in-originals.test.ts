@@ -59,7 +59,7 @@ describe.skipIf(!hasGo()).each(MACHINES)('in a handout’s own test on the machi
 
   test('a leader that pauses while it steps down is not accused, but one that goes on leading is', async () => {
     expect((await explained('TestSlowStep')).keyEvents).toEqual([]);
-    expect((await explained('TestStays')).keyEvents.map(({ rule }) => rule)).toContain('step-down');
+    expect((await explained('TestStays')).keyEvents.map(({ rule }) => rule)).toContain('raft.higher-term-wins');
   });
 
   test('a panic belongs to its server, although others have worked since its handler began', async () => {

@@ -94,7 +94,7 @@ test('a follower that always truncates fails the search of 3B, also if entries t
     ({ isFind }) => isFind,
   )?.run;
   expect(found?.failure?.kind).toBe('safety');
-  expect(found?.rules?.broken?.rule).toBe('truncate-on-conflict');
+  expect(found?.rules?.broken?.rule).toBe('raft.leader-completeness/truncate-on-conflict');
   expect(JSON.stringify(found?.failure?.rootCause)).toMatch(/removes index \d+.* although no entry conflicts/);
 });
 

@@ -29,7 +29,7 @@ test.skipIf(!hasGo())('a leader is not said to lack votes if its event loop was 
 
 test('a broken rule is found in a run that passes', async () => {
   const { stdout, status } = await tryRules(buggyReference(votesTwice), '2A/re-election');
-  expect(stdout).toMatch(/^2A\S+: one-vote: server \d also votes for/m);
+  expect(stdout).toMatch(/^2A\S+: raft.one-vote-per-term: server \d also votes for/m);
   expect(status).toBe(1);
 });
 

@@ -10,31 +10,31 @@ const AGREEMENT = 'raft/log/basic-agree';
 
 test.each([
   [
-    'skip-self',
+    'raft.leader-election/skip-self',
     ELECTION,
     /receives its own AppendEntries, and steps down/,
     [leader('server.others) void', 'server.peers.keys()) void')],
   ],
   [
-    'count-voters',
+    'raft.leader-needs-a-majority',
     ELECTION,
     /has 3 of 3 votes in term \d+, but does not report that it is leader/,
     [candidate('election.votes.add(voter);', '')],
   ],
   [
-    'keep-leader',
+    'raft.term-stability',
     ELECTION,
     /starts an election [\d.]+ ms after the last RPC from its leader/,
     [inFile('raft/append-entries.ts')('server.electionTimer.restart();', '')],
   ],
   [
-    'send-heartbeats',
+    'raft.term-stability/send-heartbeats',
     ELECTION,
     /sends nothing for [\d.]+ s as leader/,
     [leader('INTERVAL_MS = 100', 'INTERVAL_MS = 1000')],
   ],
   [
-    'call-in-parallel',
+    'raft.leader-election/call-in-parallel',
     'raft/election/many-elections',
     /waits for the vote of server \d, and does not ask/,
     [
@@ -46,7 +46,7 @@ test.each([
     ],
   ],
   [
-    'wait-for-timeout',
+    'raft.leader-election/wait-for-timeout',
     ELECTION,
     /starts an election \d+ times less than 100 ms after/,
     [
@@ -57,19 +57,19 @@ test.each([
     ],
   ],
   [
-    'count-replicas',
+    'raft.commit-needs-a-majority',
     AGREEMENT,
     /3 of 3 servers have index \d+, and still sends leaderCommit 0/,
     [leader('holders.length + 1', 'holders.length - 1')],
   ],
   [
-    'apply',
+    'raft.followers-catch-up/apply',
     AGREEMENT,
     /learns that index \d+ is committed, and applies nothing/,
     [inFile('raft/append-entries.ts')('void applyCommitted(server);', ';')],
   ],
   [
-    'reply-term',
+    'raft.higher-term-wins/reply-term',
     'raft/election/later-term',
     /rejects RequestVote with the reply \{term: 0,/,
     [inFile('raft/request-vote.ts')('{ term: server.currentTerm, voteGranted }', '{ term: 0, voteGranted }')],

@@ -73,7 +73,7 @@ test('with hints off, a cause has the same keys', async () => {
   const { explanation, failure, folder } = await explained('raft/election/two-candidates', [votesTwice]);
   const full = explainRun(explanation.run.record, failure, undefined, { hints: 'off' });
   const { keys, mistake } = rootCauseOf(failure, new SourceFiles(folder), full);
-  expect({ keys, mistake }).toEqual({ keys: ['rule one-vote'], mistake: undefined });
+  expect({ keys, mistake }).toEqual({ keys: ['rule raft.one-vote-per-term'], mistake: undefined });
 });
 
 test('a step is not accused of resetting the timer because a part of it is unknown', async () => {
@@ -90,7 +90,7 @@ test('a step is not accused of resetting the timer because a part of it is unkno
     }));
     return explainRun({ ...record, code, steps }, failure).wrongStep?.rule;
   };
-  expect(ruleWith({})).toBe('reset-timer');
-  expect(ruleWith({ changes: [[['server'], UNREAD]] })).not.toBe('reset-timer');
-  expect(ruleWith({ changes: [], ran: code.paths.length - 1 })).not.toBe('reset-timer');
+  expect(ruleWith({})).toBe('raft.leader-election/reset-timer');
+  expect(ruleWith({ changes: [[['server'], UNREAD]] })).not.toBe('raft.leader-election/reset-timer');
+  expect(ruleWith({ changes: [], ran: code.paths.length - 1 })).not.toBe('raft.leader-election/reset-timer');
 });

@@ -42,10 +42,12 @@ test('a search prefers the premise that has not held, and tells that it never ha
 });
 
 test('a rule that was broken without harm gets twelve runs, and one that has done harm gets none', () => {
-  const { aims } = aimsOf(passed(broken('truncate-on-conflict')), 17);
+  const { aims } = aimsOf(passed(broken('raft.leader-completeness/truncate-on-conflict')), 17);
   expect(aims.slice(4)).toEqual([...Array(12).fill('overtaken-append'), undefined]);
   expect(aimsOf(passed(), 40).aims.slice(4)).toContain('overtaken-append');
-  expect(aimsOf(failed('a', broken('truncate-on-conflict')), 40).aims.slice(4)).not.toContain('overtaken-append');
+  expect(aimsOf(failed('a', broken('raft.leader-completeness/truncate-on-conflict')), 40).aims.slice(4)).not.toContain(
+    'overtaken-append',
+  );
 });
 
 test('a search waits for results, but not for those of its last few runs', () => {
@@ -60,8 +62,8 @@ test('the broken rule tells causes apart, and the property only where there is n
   const runs = [
     failed('a'),
     failed('a'),
-    failed('a', broken('own-term')),
-    failed('b', broken('own-term')),
+    failed('a', broken('raft.leader-completeness/own-term')),
+    failed('b', broken('raft.leader-completeness/own-term')),
     failed('c'),
   ];
   expect(runs.map((run) => causes.add({ test: scenario, seed: 1 }, run))).toEqual([true, false, true, false, true]);
@@ -69,7 +71,10 @@ test('the broken rule tells causes apart, and the property only where there is n
 
 test('a note says how hard all runs have tried', () => {
   const noted = (attempts) => ({
-    run: { ...passed(broken('own-term', attempts)), findings: [{ reason: 'suspicion', key: 'suspicion own-term' }] },
+    run: {
+      ...passed(broken('raft.leader-completeness/own-term', attempts)),
+      findings: [{ reason: 'suspicion', key: 'suspicion raft.leader-completeness/own-term' }],
+    },
   });
   expect(withEffort([noted(3), noted(2)])[0].run.findings[0].remarks).toEqual([
     { kind: 'harmless-attempts', text: 'labs aimed 5 schedules of faults at this mistake, in 2 runs, without harm' },
@@ -91,6 +96,9 @@ test('a find is remembered for its folder, until it passes', () => {
 });
 
 test('a note does not get the effort that was aimed at another rule', () => {
-  const run = { ...passed(broken('one-vote')), findings: [{ reason: 'suspicion', key: 'suspicion own-term' }] };
+  const run = {
+    ...passed(broken('raft.one-vote-per-term')),
+    findings: [{ reason: 'suspicion', key: 'suspicion raft.leader-completeness/own-term' }],
+  };
   expect(withEffort([{ run }])).toEqual([{ run }]);
 });

@@ -13,7 +13,7 @@ export const callsKnownMethods: Obligation<Trail> = ({ run, code }) =>
     if (typeof error !== 'string' || !error.startsWith("rpc: can't find")) return undefined;
     const declared = code && declarationOf(code, nameOf(message));
     const what: Action = { kind: 'calls-unknown-method', method, error: shorten(error, 80), declared };
-    return [{ ...mistake(run, sent, what, 'rpc-name'), effect: 'send' }];
+    return [{ ...mistake(run, sent, what, 'mapreduce.job-completion/rpc-name'), effect: 'send' }];
   });
 
 /** A method that nobody can call has no statements, so it is looked for in the source. */

@@ -20,7 +20,7 @@ export const onlyOutputLooksLikeOutput: Obligation<Trail> = ({ run, failure: { s
     all.find(({ target }) => target === subject) ??
     all.find((each) => isRenamed && each.name.startsWith('mr-out') && isLeft(each));
   if (made === undefined) return undefined;
-  const found = mistake(run, made.event, recorded(showFileOperation(made)), 'output-name');
+  const found = mistake(run, made.event, recorded(showFileOperation(made)), 'mapreduce.clean-output');
   return [{ ...found, effect: made.operation === 'write' ? 'create' : 'rename' }];
 };
 
@@ -33,7 +33,7 @@ export const outputAppearsWhole: Obligation<Trail> = ({ run, failure }) => {
   const opening = writesUpTo(change).find(({ node }) => node === change.node) ?? change;
   return [
     {
-      ...mistake(run, opening.event, { kind: 'writes-in-place', file: change.name }, 'write-and-rename'),
+      ...mistake(run, opening.event, { kind: 'writes-in-place', file: change.name }, 'mapreduce.atomic-output'),
       effect: 'create' as const,
     },
   ];
@@ -78,7 +78,9 @@ function overwrite(run: RecordedRun, change: FileOperation): KeyEvent[] | undefi
     return [cause(run, change.event, replaces, { effect: 'rename' })];
   }
   const what: Action = { kind: 'replaces-file-of-task', file: change.target, task: showReply(run, other.given) };
-  return [{ ...mistake(run, change.event, what, 'own-files'), effect: 'rename' as const }];
+  return [
+    { ...mistake(run, change.event, what, 'mapreduce.sequential-equivalence/own-files'), effect: 'rename' as const },
+  ];
 }
 
 /** The files and keys for which an attempt has called the map or the reduce function. */
@@ -99,13 +101,16 @@ function spoilerOf(run: RecordedRun, use: FileOperation): KeyEvent[] | undefined
   const last = before.at(-1);
   const uses = use.isChange ? [] : [consequence(run, use.event, recorded(showFileOperation(use)))];
   const opens = (write: FileOperation, what: Action) => [
-    { ...mistake(run, write.event, what, 'write-and-rename'), effect: 'create' as const },
+    { ...mistake(run, write.event, what, 'mapreduce.atomic-output'), effect: 'create' as const },
     ...uses,
   ];
   if (use.isMissing) {
     if (use.isChange || last === undefined || last.isMissing) return undefined;
     const what: Action = { kind: 'removes-needed-file', operation: showFileOperation(last) };
-    return [{ ...mistake(run, last.event, what, 'keep-inputs'), effect: 'remove' as const }, ...uses];
+    return [
+      { ...mistake(run, last.event, what, 'mapreduce.re-execution/keep-inputs'), effect: 'remove' as const },
+      ...uses,
+    ];
   }
   const makerOf = (write: FileOperation | undefined) => attemptAt(run, write?.event);
   const writes = writesUpTo(use.isChange ? use : use.lastWrite);

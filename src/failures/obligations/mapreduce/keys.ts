@@ -29,7 +29,12 @@ export const reducesKeyOnce: Obligation<Trail> = (trail) => {
   const unsorted = reducers.find(({ times }) => times > 1);
   if (unsorted !== undefined) {
     const what: Action = { kind: 'reduces-key-again', times: unsorted.times, key };
-    return [{ ...mistake(run, unsorted.step.event, what, 'group-by-key'), effect: 'callback' }];
+    return [
+      {
+        ...mistake(run, unsorted.step.event, what, 'mapreduce.sequential-equivalence/group-by-key'),
+        effect: 'callback',
+      },
+    ];
   }
   const second = reducers.find(({ attempt }) => attempt.task !== first.attempt.task);
   const [own, other] = [first, second].map(

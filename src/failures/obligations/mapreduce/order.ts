@@ -33,7 +33,12 @@ export const runsGivenTask: Obligation<Trail> = ({ run }) => {
       field: name,
       value: String(field(fieldsOf(twin), name)),
     };
-    return [{ ...mistake(run, given.returned ?? 0, what, 'fresh-reply'), effect: 'send' as const }];
+    return [
+      {
+        ...mistake(run, given.returned ?? 0, what, 'mapreduce.sequential-equivalence/fresh-reply'),
+        effect: 'send' as const,
+      },
+    ];
   });
 };
 

@@ -28,7 +28,7 @@ export const leaderAcceptsCommands: Obligation = ({ run }) =>
     if (first === undefined || last === undefined || last.atMs - first.atMs < PATIENCE_MS || !starts.every(isRefusal))
       return undefined;
     const what: Action = { kind: 'refuses-commands', method: run.method('start'), times: starts.length };
-    return [{ ...mistake(run, last.event, what, 'start-result'), effect: 'return' }];
+    return [{ ...mistake(run, last.event, what, 'raft.start-result'), effect: 'return' }];
   });
 
 /**
@@ -49,12 +49,12 @@ export const followersWait: Obligation = ({ run }) => {
   const found = firstMistake(run, needlessElections(run));
   return run.record.faults.length === 0
     ? found
-    : found?.map((each) => (each.rule === 'keep-leader' ? asCause(each) : each));
+    : found?.map((each) => (each.rule === 'raft.term-stability' ? asCause(each) : each));
 };
 
 /** Lost heartbeats cause elections, too. That is a mistake only in a test without faults. */
 function isBeyondTiming(wait: Wait): boolean {
-  return wait.mistake?.rule !== 'keep-leader';
+  return wait.mistake?.rule !== 'raft.term-stability';
 }
 
 function firstMistake(run: RecordedRun, waits: readonly Wait[]): ReturnType<Obligation> {

@@ -29,7 +29,12 @@ export const skipsItself: Obligation = ({ run }) =>
     const { from, to, arrived } = message;
     if (from !== to || arrived === undefined) return undefined;
     if (!run.knownRoleAt(to, arrived - 1).isLeader || run.knownRoleAt(to, arrived).isLeader) return undefined;
-    const receives = mistake(run, arrived, { kind: 'receives-own-rpc', rpc: nameOf(message) }, 'skip-self');
+    const receives = mistake(
+      run,
+      arrived,
+      { kind: 'receives-own-rpc', rpc: nameOf(message) },
+      'raft.leader-election/skip-self',
+    );
     return [
       cause(run, message.sent, { kind: 'sends-to-itself', rpc: nameOf(message) }, { effect: 'send' }),
       { ...receives, isOmission: true },
@@ -44,7 +49,9 @@ export const leaderStays: Obligation = ({ run }) => {
   });
   const sent = own.at(-1)?.[0].sent;
   if (sent === undefined || (own.length < TIMES_MIN && run.record.faults.length > 0)) return undefined;
-  return [{ ...mistake(run, sent, { kind: 'starts-election-as-leader' }, 'stay-leader'), effect: 'send' }];
+  return [
+    { ...mistake(run, sent, { kind: 'starts-election-as-leader' }, 'raft.term-stability/stay-leader'), effect: 'send' },
+  ];
 };
 
 /** A server that hears of a higher term in a reply sends no more RPCs with a lower one. */
@@ -87,7 +94,13 @@ export const adoptsTermOfRequest: Obligation = ({ run, failure }) => {
 };
 
 function staysInTerm(run: RecordedRun, event: number, what: Action): KeyEvent[] {
-  return [{ ...mistake(run, event, what, 'step-down'), variable: raftVariables(run).currentTerm, isUnchecked: true }];
+  return [
+    {
+      ...mistake(run, event, what, 'raft.higher-term-wins'),
+      variable: raftVariables(run).currentTerm,
+      isUnchecked: true,
+    },
+  ];
 }
 
 /** A server that rejects a stale request tells its own term. */
@@ -105,7 +118,13 @@ export const repliesWithTerm: Obligation = ({ run }) => {
     rpc: nameOf(call),
     reply: shorten(run.spelled(call.value), 80),
   };
-  return [{ ...mistake(run, call.replied, what, 'reply-term'), effect: 'reply', field: call.names.replyTerm }];
+  return [
+    {
+      ...mistake(run, call.replied, what, 'raft.higher-term-wins/reply-term'),
+      effect: 'reply',
+      field: call.names.replyTerm,
+    },
+  ];
 };
 
 /** This many candidacies in a row without a pause are no accident. */
@@ -127,7 +146,9 @@ export const waitsBetweenElections: Obligation = ({ run }) => {
       );
       if (hasty.length < STORM_MIN) return undefined;
       const what: Action = { kind: 'starts-elections-hastily', times: hasty.length, ms: TIMEOUT_MS_MIN };
-      return [{ ...mistake(run, hasty[0]!.sent, what, 'wait-for-timeout'), effect: 'send' as const }];
+      return [
+        { ...mistake(run, hasty[0]!.sent, what, 'raft.leader-election/wait-for-timeout'), effect: 'send' as const },
+      ];
     },
   );
 };
@@ -156,7 +177,9 @@ export const electionsHaveWinner: Obligation = ({ run }) => {
 function wrongVotes({ run, present }: Vacancy): KeyEvent[] | undefined {
   const end = endOf(run);
   const found = (modelOf(run, present[0])?.suspicions ?? []).filter(
-    ({ event, rule }) => event >= end && (rule === 'grant-vote' || rule === 'true-vote-request'),
+    ({ event, rule }) =>
+      event >= end &&
+      (rule === 'raft.leader-election/grant-vote' || rule === 'raft.election-restriction/true-vote-request'),
   );
   if (found.length < TIMES_MIN) return undefined;
   const told = tell(run, found[0]!);
@@ -183,7 +206,7 @@ function deniedVotes({ run, candidacies }: Vacancy): KeyEvent[] | undefined {
   if (denied.length < TIMES_MIN) return undefined;
   const { from, to, term, arrived = 0 } = denied[0]!;
   const what: Action = { kind: 'denies-vote', candidate: run.name(from), term };
-  return tell(run, { rule: 'grant-vote', node: to, event: arrived, action: what, isSure: false });
+  return tell(run, { rule: 'raft.leader-election/grant-vote', node: to, event: arrived, action: what, isSure: false });
 }
 
 function askedInTurn({ run, present, candidacies }: Vacancy): KeyEvent[] | undefined {
@@ -194,7 +217,7 @@ function askedInTurn({ run, present, candidacies }: Vacancy): KeyEvent[] | undef
     const awaited = prompt.at(-1);
     if (unasked === undefined || awaited?.lost === undefined) return [];
     const what: Action = { kind: 'asks-in-turn', awaited: run.name(awaited.to), unasked: run.name(unasked) };
-    return { ...mistake(run, awaited.sent, what, 'call-in-parallel'), effect: 'send' as const };
+    return { ...mistake(run, awaited.sent, what, 'raft.leader-election/call-in-parallel'), effect: 'send' as const };
   });
   return stuck.length * 2 > candidacies.length ? stuck.slice(0, 1) : undefined;
 }
@@ -213,6 +236,6 @@ function splitVotes({ run, candidacies }: Vacancy): KeyEvent[] | undefined {
   const what: Action = { kind: 'splits-vote', rival: run.name(first.from), splits: split.length, terms: terms.length };
   return [
     seen(run, first.sent, { kind: 'starts-election', term: first.term }),
-    { ...mistake(run, second.sent, what, 'random-timeout'), effect: 'chance' },
+    { ...mistake(run, second.sent, what, 'raft.leader-election/random-timeout'), effect: 'chance' },
   ];
 }

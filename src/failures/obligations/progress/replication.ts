@@ -71,7 +71,7 @@ function isRefused(run: RecordedRun, series: Series): KeyEvent[] | undefined {
       from: refused[0]!.index,
       to: last.index,
     };
-    return [{ ...mistake(run, refused[0]?.returned ?? 0, what, 'go-back-fast'), ...setting(run, 'nextIndex') }];
+    return [{ ...mistake(run, refused[0]?.returned ?? 0, what, 'raft.fast-backup'), ...setting(run, 'nextIndex') }];
   }
   const same = refused.filter(({ index }) => index === last.index);
   const first = same[0]!;
@@ -89,7 +89,10 @@ function isRefused(run: RecordedRun, series: Series): KeyEvent[] | undefined {
   const isInvented = index === 0 && first.logTerm > 0 && series.some((call) => call.index === 0 && call.logTerm <= 0);
   if (isInvented) {
     const what: Action = { kind: 'invents-previous-entry', rpc: name, field: first.names.logTerm, term: first.logTerm };
-    const wrong = { ...mistake(run, first.sent, what, 'true-append-request'), field: first.names.logTerm ?? 'term' };
+    const wrong = {
+      ...mistake(run, first.sent, what, 'raft.state-machine-safety/true-append-request'),
+      field: first.names.logTerm ?? 'term',
+    };
     return [consequence(run, replied, rejects), wrong];
   }
   const snapshot = series.find(
@@ -97,7 +100,7 @@ function isRefused(run: RecordedRun, series: Series): KeyEvent[] | undefined {
   );
   if (snapshot !== undefined) {
     if (differ(snapshot.logTerm, first.logTerm)) return withoutBlame(run, first, snapshot, rejects);
-    const rule = run.appliedAt(to, last.replied) < index ? 'take-snapshot' : undefined;
+    const rule = run.appliedAt(to, last.replied) < index ? 'raft.snapshot-transfer/take-snapshot' : undefined;
     const gets = mistake(run, snapshot.arrived, { kind: 'after-snapshot', index, next: rejects }, rule);
     return [rule === undefined ? gets : { ...gets, isUnchecked: true }];
   }
@@ -115,14 +118,14 @@ function isRefused(run: RecordedRun, series: Series): KeyEvent[] | undefined {
     const what: Action = { kind: 'sends-no-snapshot', follower: run.name(to), rpc: name };
     return [
       consequence(run, replied, rejects),
-      { ...mistake(run, returned, what, 'snapshot-for-laggard'), isOmission: true },
+      { ...mistake(run, returned, what, 'raft.snapshot-transfer'), isOmission: true },
     ];
   }
   const again: Action = { kind: 'repeats-rejected-rpc', follower: run.name(to), rpc: name, times: same.length };
   const rejection = seen(run, replied, { kind: 'rejects-at-index', rpc: name, leader: run.name(from), index });
   return [
     { ...rejection, ...conflictHint(run, first) },
-    { ...mistake(run, returned, again, 'go-back'), ...setting(run, 'nextIndex') },
+    { ...mistake(run, returned, again, 'raft.followers-catch-up/go-back'), ...setting(run, 'nextIndex') },
   ];
 }
 
@@ -186,7 +189,7 @@ function withoutBlame(
     field === undefined ? [] : [cause(run, sent, { kind: 'sends-snapshot-end', rpc: name, ...entry }, { field })];
   const unelected = modelOf(run, from)?.suspicions.findLast(
     ({ rule, node, term, event }) =>
-      rule === 'only-leader-sends' && node === source.from && term === source.term && event <= source.sent,
+      rule === 'raft.only-leaders-send-entries' && node === source.from && term === source.term && event <= source.sent,
   );
   const refusal = consequence(run, replied, {
     kind: 'over-other-term',
@@ -228,7 +231,10 @@ function causeOfRefusal(run: RecordedRun, series: Series, refused: AnsweredCall)
   if (Number.isNaN(next) ? lacksSnapshot(run, [refused]) : next <= success.lastIndex + refused.zero + 1)
     return undefined;
   const what: Action = { kind: 'skips-entries', follower: run.name(to), matched: success.lastIndex, index };
-  const rule = success.kind === 'snapshot' ? 'match-snapshot' : 'match-sent';
+  const rule =
+    success.kind === 'snapshot'
+      ? 'raft.commit-needs-a-majority/match-snapshot'
+      : 'raft.commit-needs-a-majority/match-sent';
   return [{ ...mistake(run, success.returned, what, rule), ...setting(run, 'nextIndex') }];
 }
 
@@ -255,12 +261,17 @@ function isNotSent(run: RecordedRun, series: Series): KeyEvent[] | undefined {
       field: call.names.index,
       index: call.index + call.zero,
     };
-    return [{ ...mistake(run, success.returned, stays, 'match-sent'), ...setting(run, 'nextIndex') }];
+    return [
+      {
+        ...mistake(run, success.returned, stays, 'raft.commit-needs-a-majority/match-sent'),
+        ...setting(run, 'nextIndex'),
+      },
+    ];
   }
   // A heartbeat need not say how far the follower is: some have 0 as their previous index.
   const due = Math.max(call.index, applied) + 1;
   const what: Action = { kind: 'sends-only-heartbeats', follower, index: due };
-  return [{ ...mistake(run, call.sent, what, 'send-again'), isOmission: true }];
+  return [{ ...mistake(run, call.sent, what, 'raft.followers-catch-up/send-again'), isOmission: true }];
 }
 
 function isNotCommitted(run: RecordedRun, [own]: Series, all: readonly Series[]): KeyEvent[] | undefined {
@@ -284,7 +295,7 @@ function isNotCommitted(run: RecordedRun, [own]: Series, all: readonly Series[])
     sent: first.leaderCommit,
   };
   const event = Math.max(...calls.map(({ returned = 0 }) => returned));
-  return [{ ...mistake(run, event, what, 'count-replicas'), ...setting(run, 'commitIndex') }];
+  return [{ ...mistake(run, event, what, 'raft.commit-needs-a-majority'), ...setting(run, 'commitIndex') }];
 }
 
 /** A success that the leader's matchIndex does not show until the end of the run. */
@@ -301,7 +312,7 @@ function uncountedSuccess(run: RecordedRun, call: AnsweredCall): KeyEvent | unde
     variable: showPath(path.slice(-2)),
     value: Number(then),
   };
-  return { ...mistake(run, returned, what, 'match-sent'), ...setting(run, 'matchIndex') };
+  return { ...mistake(run, returned, what, 'raft.commit-needs-a-majority/match-sent'), ...setting(run, 'matchIndex') };
 }
 
 function isNotApplied(run: RecordedRun, series: Series): KeyEvent[] | undefined {
@@ -322,7 +333,7 @@ function isNotApplied(run: RecordedRun, series: Series): KeyEvent[] | undefined 
   );
   if (call === undefined || !run.changesOf(call.to).at(-1)?.isUp) return undefined;
   const unchecked = modelOf(run, call.to)?.suspicions.find(
-    ({ event, rule }) => event === call.replied && rule === 'match-previous',
+    ({ event, rule }) => event === call.replied && rule === 'raft.state-machine-safety/match-previous',
   );
   if (unchecked !== undefined) return tell(run, unchecked);
   const { commitIndex } = raftVariables(run);
@@ -335,7 +346,7 @@ function isNotApplied(run: RecordedRun, series: Series): KeyEvent[] | undefined 
       variable: lastName(commitIndex),
       value: then,
     };
-    return [{ ...mistake(run, call.replied, leaves, 'apply'), ...setting(run, 'commitIndex') }];
+    return [{ ...mistake(run, call.replied, leaves, 'raft.followers-catch-up/apply'), ...setting(run, 'commitIndex') }];
   }
   const later = stepsOf(run, call.to, call.replied).filter(({ applies }) => applies !== undefined);
   const last = later.at(-1);
@@ -346,10 +357,10 @@ function isNotApplied(run: RecordedRun, series: Series): KeyEvent[] | undefined 
       afterMs: msBetween(run, call.replied),
       committed: call.leaderCommit,
     };
-    return [{ ...mistake(run, last.event, what, 'apply-committed'), effect: 'sleep' }];
+    return [{ ...mistake(run, last.event, what, 'raft.servers-keep-up'), effect: 'sleep' }];
   }
   const what: Action = { kind: 'applies-nothing', committed: call.leaderCommit, applied };
-  const rule = hasService ? undefined : Number.isNaN(kept) ? 'apply' : 'apply-committed';
+  const rule = hasService ? undefined : Number.isNaN(kept) ? 'raft.followers-catch-up/apply' : 'raft.servers-keep-up';
   return [{ ...mistake(run, call.replied, what, rule), isOmission: true }];
 }
 
@@ -361,7 +372,7 @@ function isSentSingly(run: RecordedRun, series: Series): KeyEvent[] | undefined 
   const lacking = (stateAt(run, last.from, last.sent).log.at(-1)?.index ?? 0) - last.index;
   if (!(lacking >= TIMES_MIN)) return undefined;
   const what: Action = { kind: 'sends-entries-singly', follower: run.name(last.to), rpc: last.name, lacking };
-  return [{ ...mistake(run, last.sent, what, 'send-all'), field: entriesField(last) }];
+  return [{ ...mistake(run, last.sent, what, 'raft.followers-catch-up/send-all'), field: entriesField(last) }];
 }
 
 /** The first of the accepted calls at the end of a series for which something holds, if that lasts. */

@@ -36,7 +36,7 @@ export const laggardsGetSnapshot: Obligation = ({ run }) =>
     const what: Action = { kind: 'withholds-snapshot', index, follower: run.name(laggard) };
     const { effect, missing } = notSending(run, { node: leader, since }, 'snapshot');
     return [
-      { ...mistake(run, last.sent, what, 'snapshot-for-laggard'), ...(effect && missing && { effect, missing }) },
+      { ...mistake(run, last.sent, what, 'raft.snapshot-transfer'), ...(effect && missing && { effect, missing }) },
     ];
   });
 
@@ -60,5 +60,10 @@ export const snapshotTrimsLog: Obligation = ({ run }) =>
     const [before = 0, after = 0] = [event - 1, event].map((at) => valueAt(run, node, at, log)?.parts?.size);
     const what: Action = { kind: 'keeps-saved-log', index, isTrimmed: after < before };
     const site = after < before ? changeOf(run, event, log)?.[2] : undefined;
-    return [{ ...mistake(run, event, what, 'trim-log'), ...(site === undefined ? { method: 'snapshot' } : { site }) }];
+    return [
+      {
+        ...mistake(run, event, what, 'raft.log-compaction'),
+        ...(site === undefined ? { method: 'snapshot' } : { site }),
+      },
+    ];
   });

@@ -49,8 +49,8 @@ export function misplacedEntries(run: RecordedRun): Damage[] {
   if (request !== undefined)
     return [damageBy(request, [...appended, consequence(run, step.event, { kind: 'misplaces-entry', ...where })])];
   const wrong = isTrim
-    ? mistake(run, step.event, { kind: 'shifts-entry', ...where }, 'trim-at-index')
-    : mistake(run, step.event, { kind: 'misplaces-entry', ...where }, 'keep-index');
+    ? mistake(run, step.event, { kind: 'shifts-entry', ...where }, 'raft.state-machine-safety/trim-at-index')
+    : mistake(run, step.event, { kind: 'misplaces-entry', ...where }, 'raft.state-machine-safety/keep-index');
   const site =
     entry.writer.event === step.event
       ? entry.writer.site
@@ -77,7 +77,10 @@ function wrongRequest(run: RecordedRun, call: RaftCall, { entry, index, origin }
     origin: origin.index,
     index,
   };
-  return { ...mistake(run, call.sent, what, 'true-append-request'), field: entriesField(call) };
+  return {
+    ...mistake(run, call.sent, what, 'raft.state-machine-safety/true-append-request'),
+    field: entriesField(call),
+  };
 }
 
 /** @param shift is added to the indices of a log that begins after a snapshot. */

@@ -80,7 +80,7 @@ function staleWrite(
   const own = run.knownRoleAt(to, arrived - 1).term;
   if (list.writer.event !== replied || arrived !== replied || !(term < own)) return undefined;
   const what: Action = { kind: 'obeys-stale-rpc', rpc: name, stale: term, term: own };
-  return { ...mistake(run, replied, what, 'refuse-old-term'), isUnchecked: true };
+  return { ...mistake(run, replied, what, 'raft.follows-paper/refuse-old-term'), isUnchecked: true };
 }
 
 function notStored(run: RecordedRun, { call, list, path }: Answered): KeyEvent | undefined {
@@ -100,7 +100,7 @@ function notStored(run: RecordedRun, { call, list, path }: Answered): KeyEvent |
     log: showPath(path.slice(1)),
     length: size,
   };
-  return { ...mistake(run, call.replied, what, 'append-new'), variable: path };
+  return { ...mistake(run, call.replied, what, 'raft.state-machine-safety/append-new'), variable: path };
 }
 
 /** The terms in a log never decrease. */
@@ -109,7 +109,7 @@ function keptTail(run: RecordedRun, { call, list, path }: Answered): KeyEvent | 
   if (list.writer.event !== call.replied || !call.isAccepted || !(last < newest && last > 0)) return undefined;
   if (![...(list.parts?.values() ?? [])].some((entry) => termOf(entry, call) === newest)) return undefined;
   const what: Action = { kind: 'keeps-older-tail', term: newest, kept: last, log: showPath(path.slice(1)) };
-  return { ...mistake(run, call.replied, what, 'truncate-all'), site: list.writer.site };
+  return { ...mistake(run, call.replied, what, 'raft.state-machine-safety/truncate-all'), site: list.writer.site };
 }
 
 /** @param head the number of elements in front of index 1. */
@@ -120,7 +120,7 @@ function keptConflict(run: RecordedRun, { call, list, path }: Answered, head: nu
   if (index === undefined) return undefined;
   const what: Action = { kind: 'keeps-conflict', index, term: termIn(call, index), kept: keptAt(index) };
   const focus = list.writer.event === call.replied ? { site: list.writer.site } : { variable: path };
-  return { ...mistake(run, call.replied, what, 'truncate-all'), ...focus, isUnchecked: true };
+  return { ...mistake(run, call.replied, what, 'raft.state-machine-safety/truncate-all'), ...focus, isUnchecked: true };
 }
 
 /** NaN if the entry has no field with the name that the term has in a request's entries. */

@@ -48,11 +48,11 @@ function wrongRestore(run: RecordedRun, boot: RecordedStep, path: Path): Damage 
   if (change !== undefined && differenceTo(saving.event - 1) === undefined && hasSaved(run, saving, path)) {
     const what: Action = { kind: 'changes-after-save', variable: name, from: is, to: was };
     const lost = consequence(run, boot.event, restarts);
-    return damageBy({ ...mistake(run, saving.event, what, 'persist'), site: change[2] }, [lost]);
+    return damageBy({ ...mistake(run, saving.event, what, 'raft.persist-before-reply'), site: change[2] }, [lost]);
   }
   if (change !== undefined && mayBeUnsaved(run, saving, path, restored)) return undefined;
   const what: Action = { kind: 'restores-other-value', variable: name, value: is, saved: was };
-  return damageBy({ ...mistake(run, boot.event, what, 'restore'), variable: path, effect: 'decode' }, [
+  return damageBy({ ...mistake(run, boot.event, what, 'raft.durability'), variable: path, effect: 'decode' }, [
     // The run does not show whether the saving or the restoring has lost it.
     cause(run, saving.event, { kind: 'saves-state', variable: name, value: was }, { effect: 'save' }),
   ]);

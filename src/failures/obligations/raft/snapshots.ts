@@ -65,7 +65,7 @@ export function* wrongSnapshots(run: RecordedRun): Generator<Damage> {
       const data = run.record.texts[untrue.snapshot] ?? '';
       const delivers: Action = { kind: 'delivers-wrong-snapshot', data: made.contentOf(data), index: untrue.index };
       const delivery = {
-        ...mistake(run, event, delivers, 'send-snapshot'),
+        ...mistake(run, event, delivers, 'raft.state-machine-safety/send-snapshot'),
         field: made.has(data) ? 'SnapshotIndex' : 'Snapshot',
         effect: 'apply' as const,
       };
@@ -82,7 +82,10 @@ function wrongTrim(run: RecordedRun, variable: Variable | undefined, index: numb
   const taken = step && step.told !== 'rpc' ? snapshotTakenIn(run, step)?.index : undefined;
   if (variable?.text !== String(index) || taken === undefined || taken === index) return undefined;
   const what: Action = { kind: 'trims-at-other-index', taken, index };
-  return { ...mistake(run, variable.writer.event, what, 'trim-at-index'), site: variable.writer.site };
+  return {
+    ...mistake(run, variable.writer.event, what, 'raft.state-machine-safety/trim-at-index'),
+    site: variable.writer.site,
+  };
 }
 
 /** The restart before a wrong save, if it has not filled the variable that held the snapshot before. */
@@ -101,7 +104,7 @@ function forgottenSnapshot(run: RecordedRun, saving: number): KeyEvent | undefin
   const restored = valueAt(run, node, boot.event, path);
   if (path === undefined || restored === undefined || holds(restored.text)) return undefined;
   const what: Action = { kind: 'forgets-snapshot', variable: showPath(path.slice(1)), value: restored.text };
-  return { ...mistake(run, boot.event, what, 'reload-snapshot'), variable: path, effect: 'load' };
+  return { ...mistake(run, boot.event, what, 'raft.durability/reload-snapshot'), variable: path, effect: 'load' };
 }
 
 function afterSave(
@@ -119,7 +122,11 @@ function afterSave(
     data === before.data
       ? { kind: 'leaves-old-snapshot', index, data: made.contentOf(data) }
       : { kind: 'replaces-snapshot', index, data: made.contentOf(data) };
-  return { data, index, wrong: before.wrong ?? { ...mistake(run, event, what, 'save-snapshot'), effect: 'save' } };
+  return {
+    data,
+    index,
+    wrong: before.wrong ?? { ...mistake(run, event, what, 'raft.durability/save-snapshot'), effect: 'save' },
+  };
 }
 
 /** An InstallSnapshot that contradicts the snapshot which its sender has saved. */
@@ -139,14 +146,14 @@ function wrongRequest(
       index,
       data: made.contentOf(disk.data),
     };
-    return { ...mistake(run, sent, what, 'send-snapshot'), field: names.index };
+    return { ...mistake(run, sent, what, 'raft.state-machine-safety/send-snapshot'), field: names.index };
   }
   // Go's bytes are escaped in a message.
   if (message.args.length > disk.data.length && `${marksIn(message.args)}` === `${marksIn(disk.data)}`)
     return undefined;
   const [field] = Object.entries(parseMessage(message.args) ?? {}).find(([, value]) => typeof value !== 'number') ?? [];
   const what: Action = { kind: 'sends-other-data', rpc: name, index };
-  return { ...mistake(run, sent, what, 'send-snapshot'), ...(field && { field }) };
+  return { ...mistake(run, sent, what, 'raft.state-machine-safety/send-snapshot'), ...(field && { field }) };
 }
 
 /** The snapshots that services have handed to Raft so far. */

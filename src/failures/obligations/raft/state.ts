@@ -29,27 +29,32 @@ import { modelOf } from './suspicions.ts';
 
 /** The rules that a server seems to break when it acts on damaged state. */
 const SYMPTOMS: Record<Damage['of'], readonly RuleName[]> = {
-  election: ['persist', 'one-vote', 'grant-vote', 'term-grows'],
+  election: [
+    'raft.persist-before-reply',
+    'raft.one-vote-per-term',
+    'raft.leader-election/grant-vote',
+    'raft.term-monotonicity',
+  ],
   log: [
-    'persist',
-    'grant-vote',
-    'up-to-date',
-    'true-append-request',
-    'match-previous',
-    'truncate-on-conflict',
-    'truncate-all',
-    'follower-commit',
-    'count-replicas',
-    'go-back',
-    'send-again',
-    'apply',
-    'apply-committed',
-    'snapshot-for-laggard',
-    'snapshot-term',
-    'take-snapshot',
-    'keep-after-snapshot',
-    'discard-for-snapshot',
-    'snapshot-at-start',
+    'raft.persist-before-reply',
+    'raft.leader-election/grant-vote',
+    'raft.election-restriction',
+    'raft.state-machine-safety/true-append-request',
+    'raft.state-machine-safety/match-previous',
+    'raft.leader-completeness/truncate-on-conflict',
+    'raft.state-machine-safety/truncate-all',
+    'raft.state-machine-safety/follower-commit',
+    'raft.commit-needs-a-majority',
+    'raft.followers-catch-up/go-back',
+    'raft.followers-catch-up/send-again',
+    'raft.followers-catch-up/apply',
+    'raft.servers-keep-up',
+    'raft.snapshot-transfer',
+    'raft.follows-paper/snapshot-term',
+    'raft.snapshot-transfer/take-snapshot',
+    'raft.leader-completeness/keep-after-snapshot',
+    'raft.state-machine-safety/discard-for-snapshot',
+    'raft.apply-order/snapshot-at-start',
   ],
 };
 
@@ -82,7 +87,9 @@ function firstDamage(
   const of = damagesOf(failure);
   if (raftGroups(run).length === 0 || of.length === 0) return undefined;
   // A request for votes is judged by what its sender has later, which a later damage may have put there.
-  const blamed = found.find(({ role, rule }) => role === 'mistake' && rule !== 'true-vote-request');
+  const blamed = found.find(
+    ({ role, rule }) => role === 'mistake' && rule !== 'raft.election-restriction/true-vote-request',
+  );
   const shown = (blamed ? [blamed] : [...found, ...failure.evidence]).filter(({ event }) => run.step(event));
   const events = shown.map(({ event }) => event);
   const past = events.length === 0 || failure.kind === 'liveness' ? undefined : sliceOf(run, events);
@@ -139,12 +146,22 @@ function* droppedEntries(run: RecordedRun): Generator<Damage> {
     const { site } = list.writer;
     if (index !== undefined && index < before.last)
       yield damageBy({
-        ...mistake(run, step.event, { kind: 'drops-entries-for-snapshot', index, ...dropped }, 'trim-at-index'),
+        ...mistake(
+          run,
+          step.event,
+          { kind: 'drops-entries-for-snapshot', index, ...dropped },
+          'raft.state-machine-safety/trim-at-index',
+        ),
         site,
       });
     else if (!isTrimmed && surelyLeads(run, step))
       yield damageBy({
-        ...mistake(run, step.event, { kind: 'drops-entries-as-leader', ...dropped }, 'leader-append-only'),
+        ...mistake(
+          run,
+          step.event,
+          { kind: 'drops-entries-as-leader', ...dropped },
+          'raft.leader-completeness/leader-append-only',
+        ),
         site,
       });
   }
@@ -204,6 +221,8 @@ function* wrongSnapshotTerms(run: RecordedRun): Generator<Damage> {
       index,
     });
     const { site } = writer.event === event ? writer : written;
-    yield damageBy({ ...mistake(run, event, what, 'snapshot-term'), site }, [{ ...use, role: 'consequence' }]);
+    yield damageBy({ ...mistake(run, event, what, 'raft.follows-paper/snapshot-term'), site }, [
+      { ...use, role: 'consequence' },
+    ]);
   }
 }

@@ -41,9 +41,23 @@ export const OF_ELECTIONS = [
 ].map(({ name }) => name);
 
 /** Rules whose breach takes acknowledged entries out of a log. */
-export const LOSSES: readonly Suspicion['rule'][] = ['truncate-on-conflict', 'keep-after-snapshot', 'persist'];
+export const LOSSES: readonly Suspicion['rule'][] = [
+  'raft.leader-completeness/truncate-on-conflict',
+  'raft.leader-completeness/keep-after-snapshot',
+  'raft.persist-before-reply',
+];
 
-const DAMAGES: readonly Suspicion['rule'][] = [...LOSSES, 'truncate-all', 'discard-for-snapshot'];
+const OF_SNAPSHOTS: readonly Suspicion['rule'][] = [
+  'raft.follows-paper/snapshot-term',
+  'raft.apply-order/snapshot-in-turn',
+  'raft.apply-order/snapshot-at-start',
+  'services.linearizability/snapshot-of-index',
+];
+const DAMAGES: readonly Suspicion['rule'][] = [
+  ...LOSSES,
+  'raft.state-machine-safety/truncate-all',
+  'raft.state-machine-safety/discard-for-snapshot',
+];
 
 /** The steps in the election of the term that failed follow Figure 2. */
 export const electionRules: Obligation = ({ run, failure }) => {
@@ -58,7 +72,9 @@ export const electionRules: Obligation = ({ run, failure }) => {
   const named = failure.evidence.find((each) => each.role === 'mistake' && each.event === first?.event);
   const told = first && tell(run, first);
   const wrong = told?.at(-1);
-  return named && first?.rule === 'one-vote' && wrong?.role === 'mistake' ? [{ ...wrong, ...named }] : told;
+  return named && first?.rule === 'raft.one-vote-per-term' && wrong?.role === 'mistake'
+    ? [{ ...wrong, ...named }]
+    : told;
 };
 
 /** The steps that concern the entry which was applied too early, replaced or lost follow Figures 2 and 13. */
@@ -73,7 +89,7 @@ export const logRules: Obligation = ({ run, failure }) => {
     past.filter(({ indices }) => indices !== undefined && indices[0] <= to + noOps && indices[1] >= from);
   const [exact, near] = [concerning(0), concerning(leaderships?.size ?? 0)];
   const first =
-    [...exact, ...near].find(({ isSure }) => isSure) ?? exact.find(({ rule }) => !rule.startsWith('snapshot-'));
+    [...exact, ...near].find(({ isSure }) => isSure) ?? exact.find(({ rule }) => !OF_SNAPSHOTS.includes(rule));
   // An unusual step is the mistake if it has led to a wrong one at once.
   const told = first && tell(run, exact.find(({ event }) => event === first.event) ?? first);
   return step === undefined ? told : told?.map((each) => ({ ...each, index: from }));
@@ -82,7 +98,9 @@ export const logRules: Obligation = ({ run, failure }) => {
 /** A snapshot reaches the service in its turn. */
 export const deliveryRules: Obligation = ({ run, failure }) => {
   const found = pastOf(run, failure).findLast(
-    ({ event, rule }) => event === failure.event && (rule === 'snapshot-in-turn' || rule === 'snapshot-at-start'),
+    ({ event, rule }) =>
+      event === failure.event &&
+      (rule === 'raft.apply-order/snapshot-in-turn' || rule === 'raft.apply-order/snapshot-at-start'),
   );
   return found ? tell(run, found) : oldSnapshot(run, run.step(failure.event));
 };
@@ -97,7 +115,9 @@ function oldSnapshot(run: RecordedRun, step: RecordedStep | undefined): KeyEvent
   if (step === undefined || index === undefined || arrived === undefined) return undefined;
   const applied = run.appliedAt(step.node, arrived - 1);
   const what: Action = { kind: 'accepts-old-snapshot', index, applied };
-  return applied > index ? [{ ...mistake(run, arrived, what, 'skip-old-snapshot'), isUnchecked: true }] : undefined;
+  return applied > index
+    ? [{ ...mistake(run, arrived, what, 'raft.apply-order/skip-old-snapshot'), isUnchecked: true }]
+    : undefined;
 }
 
 /** A new leader appends no entry that nobody has given it. */

@@ -12,8 +12,14 @@ import type { Focus } from '../../slice/focus.ts';
 import { cause, consequence, firstOf, type KeyEvent, mistake, seen, stepsOf } from '../obligation.ts';
 import { lastName, raftVariables, slotOf, valueAt } from './raft-variables.ts';
 
-const OF_DELIVERY = ['snapshot-in-turn', 'snapshot-at-start'];
-const OF_COUNTING = ['count-replicas', 'more-than-half'];
+const OF_DELIVERY: readonly Suspicion['rule'][] = [
+  'raft.apply-order/snapshot-in-turn',
+  'raft.apply-order/snapshot-at-start',
+];
+const OF_COUNTING: readonly Suspicion['rule'][] = [
+  'raft.commit-needs-a-majority',
+  'raft.commit-needs-a-majority/more-than-half',
+];
 /** At most this many saved states after a vote are read. */
 const STATES_MAX = 50;
 
@@ -58,38 +64,38 @@ function focusOf(
   const answering: Focus = answer === undefined ? { isUnchecked: true } : { effect: 'reply', field: answer };
   if (field !== undefined) return { field, effect: 'send' };
   if (OF_DELIVERY.includes(rule))
-    return { effect: 'apply', field: rule === 'snapshot-at-start' ? 'CommandIndex' : undefined };
+    return { effect: 'apply', field: rule === 'raft.apply-order/snapshot-at-start' ? 'CommandIndex' : undefined };
   switch (rule) {
-    case 'one-vote': {
+    case 'raft.one-vote-per-term': {
       const step = run.step(event);
       const request = Object.keys(run.value(step && run.messageOf(step)?.args) ?? {});
       // The only other field of a RequestVote names the candidate.
       const alongside = request.filter((name) => ![term, index, logTerm].includes(name));
       return { ...answering, unconcerned: [index, logTerm], concerned: votedFor && lastName(votedFor), alongside };
     }
-    case 'refuse-old-term':
+    case 'raft.follows-paper/refuse-old-term':
       return { ...answering, unconcerned: [index, logTerm] };
-    case 'up-to-date':
+    case 'raft.election-restriction':
       return { ...answering, unconcerned: [votedFor && lastName(votedFor)], concerned: logTerm, alongside: [index] };
-    case 'grant-vote':
-    case 'match-previous':
+    case 'raft.leader-election/grant-vote':
+    case 'raft.state-machine-safety/match-previous':
       return { ...answering, concerned: logTerm };
-    case 'step-down':
+    case 'raft.higher-term-wins':
       return run.knownRoleAt(run.step(event)?.node ?? -1, event).isLeader
         ? { variable: currentTerm, effect: 'role', field: 'isLeader' }
         : { variable: currentTerm, isUnchecked: true };
-    case 'persist':
+    case 'raft.persist-before-reply':
       return {
         variable: indices !== undefined ? log : basis?.length ? votedFor : currentTerm,
         effect: run.step(event)?.isRestart ? 'decode' : 'save',
       };
-    case 'late-reply':
-    case 'count-voters':
+    case 'raft.follows-paper/late-reply':
+    case 'raft.leader-needs-a-majority':
       return { isUnchecked: true };
-    case 'only-leader-sends':
+    case 'raft.only-leaders-send-entries':
       return { effect: 'send' };
-    case 'truncate-all':
-    case 'discard-for-snapshot':
+    case 'raft.state-machine-safety/truncate-all':
+    case 'raft.state-machine-safety/discard-for-snapshot':
       return { variable: log };
     default:
       return {};
@@ -99,28 +105,32 @@ function focusOf(
 function wrongWrite(run: RecordedRun, suspicion: Suspicion): KeyEvent | undefined {
   const { node, event, rule, action, indices: [from] = [0] } = suspicion;
   const { currentTerm, log, commitIndex } = raftVariables(run);
-  const stale = rule === 'only-leader-sends' ? staleReply(run, event, action) : undefined;
+  const stale = rule === 'raft.only-leaders-send-entries' ? staleReply(run, event, action) : undefined;
   if (stale !== undefined) return stale;
-  if (rule === 'one-vote') return clearedVote(run, suspicion);
-  if (rule === 'grant-vote') return keptVote(run, suspicion);
-  if (rule === 'persist' && run.step(event)?.isRestart) return unsavedChange(run, suspicion);
-  if (rule === 'persist') {
+  if (rule === 'raft.one-vote-per-term') return clearedVote(run, suspicion);
+  if (rule === 'raft.leader-election/grant-vote') return keptVote(run, suspicion);
+  if (rule === 'raft.persist-before-reply' && run.step(event)?.isRestart) return unsavedChange(run, suspicion);
+  if (rule === 'raft.persist-before-reply') {
     const { event: written, site = -1 } = valueAt(run, node, event, log)?.writer ?? {};
     if (written === undefined) return undefined;
     return { ...mistake(run, written, { kind: 'appends-unpersisted' }, rule), site };
   }
   const changed = {
-    'truncate-on-conflict': log,
-    'keep-after-snapshot': log,
-    'truncate-all': log,
-    'discard-for-snapshot': log,
-    'step-down': currentTerm,
-    'term-grows': currentTerm,
+    'raft.leader-completeness/truncate-on-conflict': log,
+    'raft.leader-completeness/keep-after-snapshot': log,
+    'raft.state-machine-safety/truncate-all': log,
+    'raft.state-machine-safety/discard-for-snapshot': log,
+    'raft.higher-term-wins': currentTerm,
+    'raft.term-monotonicity': currentTerm,
   }[rule as string];
   const site = changeOf(run, event, changed)?.[2];
   if (site !== undefined) return { ...mistake(run, event, action, rule), variable: changed };
   const overcounted = OF_COUNTING.includes(rule) ? overcountedMatch(run, node, event, from) : undefined;
-  if (overcounted !== undefined || ![...OF_COUNTING, 'own-term', 'follower-commit'].includes(rule)) return overcounted;
+  if (
+    overcounted !== undefined ||
+    ![...OF_COUNTING, 'raft.leader-completeness/own-term', 'raft.state-machine-safety/follower-commit'].includes(rule)
+  )
+    return overcounted;
   const variable = valueAt(run, node, event, commitIndex);
   if (commitIndex === undefined || variable === undefined) return undefined;
   if (!(Number(variable.text) >= from)) {
@@ -132,7 +142,9 @@ function wrongWrite(run: RecordedRun, suspicion: Suspicion): KeyEvent | undefine
       variable: lastName(commitIndex),
       value: variable.text,
     };
-    return field === undefined ? undefined : { ...mistake(run, event, sent, 'send-commit'), field };
+    return field === undefined
+      ? undefined
+      : { ...mistake(run, event, sent, 'raft.state-machine-safety/send-commit'), field };
   }
   const { writer, text } = variable;
   return {
@@ -173,12 +185,20 @@ export function overcountedMatch(
     const { event: written, site } = variable.writer;
     if (written < elected) {
       const leaves: Action = { kind: 'keeps-match-as-leader', ...match };
-      return { ...mistake(run, elected, leaves, 'count-replicas'), variable: matchIndex };
+      return { ...mistake(run, elected, leaves, 'raft.commit-needs-a-majority'), variable: matchIndex };
     }
     const answered = calls.find(({ returned }) => returned === written);
     const isRejected = answered?.isAccepted === false;
-    const ofReply = answered?.kind === 'snapshot' ? 'match-snapshot' : 'match-sent';
-    const rule = answered === undefined ? 'count-replicas' : isRejected ? 'go-back' : ofReply;
+    const ofReply =
+      answered?.kind === 'snapshot'
+        ? 'raft.commit-needs-a-majority/match-snapshot'
+        : 'raft.commit-needs-a-majority/match-sent';
+    const rule =
+      answered === undefined
+        ? 'raft.commit-needs-a-majority'
+        : isRejected
+          ? 'raft.followers-catch-up/go-back'
+          : ofReply;
     const sets: Action = { kind: 'overcounts-match', ...match, isRejected };
     return staleReply(run, written, sets) ?? { ...mistake(run, written, sets, rule), site };
   });
@@ -190,7 +210,7 @@ function staleReply(run: RecordedRun, event: number, next: Action): KeyEvent | u
   if (call === undefined || call.kind === 'vote' || run.knownRoleAt(call.from, event).term <= call.term)
     return undefined;
   const what: Action = { kind: 'after-stale-reply', rpc: call.name, term: call.term, next };
-  return { ...mistake(run, event, what, 'late-reply'), isUnchecked: true };
+  return { ...mistake(run, event, what, 'raft.follows-paper/late-reply'), isUnchecked: true };
 }
 
 /** The change that a restart has undone, if it was never saved. Otherwise the restart itself is the mistake. */
@@ -212,7 +232,12 @@ function unsavedChange(
   if (![...saving.slice(0, STATES_MAX), ...saving.slice(-1)].every(lacksChange)) return undefined;
   if (run.step(change.event)?.node !== node) return undefined;
   const site = changeOf(run, change.event, isVote ? votedFor : earlier ? log : currentTerm)?.[2];
-  const unsaved = mistake(run, change.event, { kind: 'without-persisting', action: change.action }, 'persist');
+  const unsaved = mistake(
+    run,
+    change.event,
+    { kind: 'without-persisting', action: change.action },
+    'raft.persist-before-reply',
+  );
   return site === undefined ? unsaved : { ...unsaved, site };
 }
 
@@ -224,7 +249,12 @@ function clearedVote(run: RecordedRun, { node, event, term, basis: [first] = [] 
   const changes = (at: number, name: string, was: unknown, is: unknown) =>
     was === is
       ? undefined
-      : mistake(run, at, { kind: 'changes-vote', variable: name, from: String(was), to: String(is), term }, 'one-vote');
+      : mistake(
+          run,
+          at,
+          { kind: 'changes-vote', variable: name, from: String(was), to: String(is), term },
+          'raft.one-vote-per-term',
+        );
   if (votedFor !== undefined) {
     const step = between.find((each) => changeOf(run, each.event, votedFor) !== undefined);
     const [was, is] = [first, step].map((each) => each && valueAt(run, node, each.event, votedFor));
@@ -236,7 +266,7 @@ function clearedVote(run: RecordedRun, { node, event, term, basis: [first] = [] 
         value: was.text,
       };
       const field = raftCalls(run).find(({ replied }) => replied === first.event)?.names.yes;
-      return { ...mistake(run, first.event, what, 'one-vote'), unassigned: votedFor, field };
+      return { ...mistake(run, first.event, what, 'raft.one-vote-per-term'), unassigned: votedFor, field };
     }
     const found = step && changes(step.event, lastName(votedFor), was?.text, is?.text);
     return found && is && { ...found, site: is.writer.site };
@@ -259,7 +289,11 @@ function keptVote(run: RecordedRun, { node, event }: Suspicion): KeyEvent | unde
     variable: lastName(votedFor),
     value: vote.text,
   };
-  return { ...mistake(run, term.writer.event, what, 'grant-vote'), site: term.writer.site, unassigned: votedFor };
+  return {
+    ...mistake(run, term.writer.event, what, 'raft.leader-election/grant-vote'),
+    site: term.writer.site,
+    unassigned: votedFor,
+  };
 }
 
 /** The last change of a variable, or of a part of it, in a step. */

@@ -13,12 +13,17 @@ import { isSeenLeader, type RecordedRun } from '../../../testkit/lab-test/observ
 import { showCommand } from '../../record/describe-step.ts';
 import { groupOf, raftCalls } from '../../record/raft-calls.ts';
 import { consequence, firstOf, seen } from '../obligation.ts';
+import type { RuleName } from '../rules.ts';
 import { modelOf } from './suspicions.ts';
 
 /** A tester that checks the order of applies fails within this time. */
 const NOTICED_MS = 1_000;
 /** The rules that a server breaks by leading without a majority of votes. */
-const UNELECTED = ['count-voters', 'late-reply', 'step-down'];
+const UNELECTED: readonly RuleName[] = [
+  'raft.leader-needs-a-majority',
+  'raft.follows-paper/late-reply',
+  'raft.higher-term-wins',
+];
 
 /** A property of Raft that a run breaks at an event, with the steps that show it. */
 export interface Violation {

@@ -22,7 +22,9 @@ export const readsThroughLog: Obligation<Trail> = ({ run, failure, answer, opera
   if (wrong?.action === undefined || arrived !== replied || !isBehind || !READ.test(operation?.method ?? ''))
     return undefined;
   const words = toldOf(run.name(to), { kind: 'without-log', action: wrong.action });
-  return [{ ...wrong, ...words, rule: 'read-through-log', method: answer?.name.toLowerCase() }];
+  return [
+    { ...wrong, ...words, rule: 'services.linearizability/read-through-log', method: answer?.name.toLowerCase() },
+  ];
 };
 
 /** A clerk returns no ErrVersion if an earlier request of the same put may have been executed. */
@@ -41,6 +43,6 @@ export const admitsMaybe: Obligation<Trail> = ({ run, key, failure }) => {
   const what: Action = { kind: 'denies-retried-put' };
   return [
     seen(run, arrived, { kind: 'gets-put', value: shorten(written) }),
-    { ...mistake(run, found.end, what, 'err-maybe'), effect: 'return' },
+    { ...mistake(run, found.end, what, 'kvsrv.maybe-after-retry'), effect: 'return' },
   ];
 };

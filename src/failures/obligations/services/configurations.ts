@@ -112,7 +112,7 @@ function laterChange(run: RecordedRun, code: ParsedCode, num: number, own: reado
     .differencesIn(step)
     .find((each) => path.every((segment, depth) => each.path[depth] === segment));
   const what: Action = applying(run, step, { kind: 'changes-config', num, change: part && describeDifference(part) });
-  return [made, { ...mistake(run, step.event, what, 'copy-config'), site }];
+  return [made, { ...mistake(run, step.event, what, 'shardctrler.immutable-history'), site }];
 }
 
 /** Two servers compute different configurations with one number. */
@@ -129,7 +129,11 @@ function divergence(run: RecordedRun, code: ParsedCode, num: number, all: readon
     return [first, cause(run, step.event, what, { site })];
   return [
     first,
-    { ...mistake(run, step.event, what, 'same-config'), ...partIn(code, other, 'shards'), isNondeterministic: true },
+    {
+      ...mistake(run, step.event, what, 'shardctrler.replica-agreement'),
+      ...partIn(code, other, 'shards'),
+      isNondeterministic: true,
+    },
   ];
 }
 

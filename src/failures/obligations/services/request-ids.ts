@@ -47,7 +47,7 @@ export const retryKeepsNumber: Obligation<Trail> = ({ run, failure, key, answer 
     };
     return [
       seen(run, first.sent, { kind: 'sends-numbered', method, ids: showIdsIn(run.value(first.args)) }),
-      { ...mistake(run, retry.sent, what, 'same-number'), field: id.name },
+      { ...mistake(run, retry.sent, what, 'services.exactly-once/same-number'), field: id.name },
     ];
   });
 };

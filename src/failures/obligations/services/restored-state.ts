@@ -12,7 +12,7 @@ export function wrongRestore(run: RecordedRun, restore: RecordedStep, counter: C
   const [index, applied] = [restore.installs?.at(-1)?.index, run.appliedAt(restore.node, restore.event - 1)];
   if (index !== undefined && index < applied && !restore.isRestart) {
     const goesBack: Action = { kind: 'sets-counter-back', index, applied, counter };
-    return [mistake(run, restore.event, goesBack, 'skip-old-snapshot')];
+    return [mistake(run, restore.event, goesBack, 'raft.apply-order/skip-old-snapshot')];
   }
   if (saved === undefined) return [mistake(run, restore.event, { kind: 'restarts-with-wrong-counter', counter })];
   if (
@@ -20,12 +20,12 @@ export function wrongRestore(run: RecordedRun, restore: RecordedStep, counter: C
     saved.persists?.findLast(({ snapshot }) => snapshot !== undefined && run.record.texts[snapshot] === '')
   )
     return [
-      mistake(run, saved.event, { kind: 'saves-without-snapshot' }, 'snapshot-at-start'),
+      mistake(run, saved.event, { kind: 'saves-without-snapshot' }, 'raft.apply-order/snapshot-at-start'),
       consequence(run, restore.event, { kind: 'restarts-with-wrong-counter', counter }),
     ];
   return [
     { ...cause(run, saved.event, { kind: 'saves-snapshot' }), effect: 'encode' },
-    { ...mistake(run, restore.event, what, 'restore-snapshot'), effect: 'decode' },
+    { ...mistake(run, restore.event, what, 'services.linearizability/restore-snapshot'), effect: 'decode' },
   ];
 }
 

@@ -25,6 +25,6 @@ export const executesEveryEntry: Obligation<Trail> = ({ run }) => {
       return count < own ? undefined : wrongRestore(run, restored, { count, due });
     const event = life.findLast(({ applies }) => applies !== undefined)?.event;
     const what: Action = { kind: 'miscounts', applied: last, count, due };
-    return event === undefined ? undefined : [mistake(run, event, what, 'do-every-op')];
+    return event === undefined ? undefined : [mistake(run, event, what, 'rsm.replicas-agree')];
   });
 };

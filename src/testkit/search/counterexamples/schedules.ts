@@ -33,14 +33,19 @@ const LEVEL: readonly Move[] = ['elect pivot all', 'wait pivot all'];
 
 export const SCHEDULES: Readonly<Record<Premise, Schedule>> = {
   'second-candidate': {
-    rules: ['one-vote', 'count-voters', 'grant-vote', 'term-grows'],
+    rules: [
+      'raft.one-vote-per-term',
+      'raft.leader-needs-a-majority',
+      'raft.leader-election/grant-vote',
+      'raft.term-monotonicity',
+    ],
     suspect: 'pivot',
     isOfVotes: true,
     setUp: LEVEL,
     finish: ['elect left quorum', 'elect right quorum'],
   },
   'vote-after-restart': {
-    rules: ['persist'],
+    rules: ['raft.persist-before-reply'],
     suspect: 'pivot',
     needs: 'crashes',
     isOfVotes: true,
@@ -48,7 +53,7 @@ export const SCHEDULES: Readonly<Record<Premise, Schedule>> = {
     finish: ['elect right quorum'],
   },
   'candidate-restart': {
-    rules: ['persist', 'one-vote'],
+    rules: ['raft.persist-before-reply', 'raft.one-vote-per-term'],
     suspect: 'pivot',
     needs: 'crashes',
     isOfVotes: true,
@@ -56,14 +61,14 @@ export const SCHEDULES: Readonly<Record<Premise, Schedule>> = {
     finish: ['elect right quorum'],
   },
   'late-vote': {
-    rules: ['late-reply', 'count-voters'],
+    rules: ['raft.follows-paper/late-reply', 'raft.leader-needs-a-majority'],
     suspect: 'left',
     isOfVotes: true,
     setUp: [...LEVEL, 'delay replies', 'campaign left quorum', ...OVERRULE, 'campaign left side', 'deliver'],
     finish: ['write left quorum'],
   },
   'refused-by-voter': {
-    rules: ['count-voters'],
+    rules: ['raft.leader-needs-a-majority'],
     suspect: 'left',
     needs: 'commands',
     isOfVotes: true,
@@ -72,35 +77,45 @@ export const SCHEDULES: Readonly<Record<Premise, Schedule>> = {
     finish: ['write left quorum'],
   },
   'stale-candidate': {
-    rules: ['up-to-date', 'true-vote-request', 'snapshot-term', 'true-append-request'],
+    rules: [
+      'raft.election-restriction',
+      'raft.election-restriction/true-vote-request',
+      'raft.follows-paper/snapshot-term',
+      'raft.state-machine-safety/true-append-request',
+    ],
     suspect: 'pivot',
     needs: 'commands',
     setUp: ['write left quorum'],
     finish: OVERRULE,
   },
   'longer-candidate': {
-    rules: ['up-to-date', 'true-vote-request'],
+    rules: ['raft.election-restriction', 'raft.election-restriction/true-vote-request'],
     suspect: 'pivot',
     needs: 'commands',
     setUp: ['elect right all', 'flood right side', 'elect left quorum', 'write left quorum'],
     finish: OVERRULE,
   },
   'stale-leader': {
-    rules: ['refuse-old-term', 'step-down', 'term-grows', 'only-leader-sends'],
+    rules: [
+      'raft.follows-paper/refuse-old-term',
+      'raft.higher-term-wins',
+      'raft.term-monotonicity',
+      'raft.only-leaders-send-entries',
+    ],
     suspect: 'pivot',
     needs: 'commands',
     setUp: OVERRULE,
     finish: ['write left quorum', 'write right quorum'],
   },
   'overtaken-append': {
-    rules: ['truncate-on-conflict'],
+    rules: ['raft.leader-completeness/truncate-on-conflict'],
     suspect: 'pivot',
     needs: 'commands',
     setUp: ['delay requests', 'write left quorum', 'write left quorum', 'deliver'],
     finish: OVERRULE,
   },
   'overtaken-snapshot': {
-    rules: ['snapshot-in-turn', 'keep-after-snapshot'],
+    rules: ['raft.apply-order/snapshot-in-turn', 'raft.leader-completeness/keep-after-snapshot'],
     suspect: 'pivot',
     needs: 'snapshots',
     sizes: ODD,
@@ -109,7 +124,7 @@ export const SCHEDULES: Readonly<Record<Premise, Schedule>> = {
   },
   // The pivot has more than the leader's snapshot, and does not know that any of it is committed.
   'snapshot-of-prefix': {
-    rules: ['keep-after-snapshot'],
+    rules: ['raft.leader-completeness/keep-after-snapshot'],
     suspect: 'pivot',
     needs: 'snapshots',
     sizes: ODD,
@@ -126,7 +141,7 @@ export const SCHEDULES: Readonly<Record<Premise, Schedule>> = {
     finish: OVERRULE,
   },
   'longer-follower': {
-    rules: ['truncate-all'],
+    rules: ['raft.state-machine-safety/truncate-all'],
     suspect: 'pivot',
     needs: 'commands',
     sizes: [5],
@@ -134,7 +149,12 @@ export const SCHEDULES: Readonly<Record<Premise, Schedule>> = {
     finish: OVERRULE,
   },
   conflict: {
-    rules: ['match-previous', 'follower-commit', 'discard-for-snapshot', 'true-append-request'],
+    rules: [
+      'raft.state-machine-safety/match-previous',
+      'raft.state-machine-safety/follower-commit',
+      'raft.state-machine-safety/discard-for-snapshot',
+      'raft.state-machine-safety/true-append-request',
+    ],
     suspect: 'left',
     needs: 'commands',
     setUp: [...DIVERGE, 'elect pivot all'],
@@ -148,7 +168,7 @@ export const SCHEDULES: Readonly<Record<Premise, Schedule>> = {
     finish: ['wait left all'],
   },
   'minority-entry': {
-    rules: ['count-replicas', 'more-than-half'],
+    rules: ['raft.commit-needs-a-majority', 'raft.commit-needs-a-majority/more-than-half'],
     suspect: 'left',
     needs: 'commands',
     setUp: ['write left side'],
@@ -156,14 +176,14 @@ export const SCHEDULES: Readonly<Record<Premise, Schedule>> = {
   },
   // Figure 8 of the Raft paper.
   'old-entry': {
-    rules: ['own-term', 'more-than-half'],
+    rules: ['raft.leader-completeness/own-term', 'raft.commit-needs-a-majority/more-than-half'],
     suspect: 'left',
     needs: 'commands',
     setUp: ['write left side', 'elect right quorum', 'write right side', 'elect left quorum', 'wait left quorum'],
     finish: OVERRULE,
   },
   'late-acknowledgment': {
-    rules: ['late-reply', 'count-replicas'],
+    rules: ['raft.follows-paper/late-reply', 'raft.commit-needs-a-majority'],
     suspect: 'left',
     needs: 'commands',
     sizes: [5],
@@ -181,21 +201,26 @@ export const SCHEDULES: Readonly<Record<Premise, Schedule>> = {
     finish: OVERRULE,
   },
   'follower-restart': {
-    rules: ['persist'],
+    rules: ['raft.persist-before-reply'],
     suspect: 'pivot',
     needs: 'crashes',
     setUp: ['write left quorum'],
     finish: ['restart pivot', ...OVERRULE],
   },
   'leader-restart': {
-    rules: ['persist'],
+    rules: ['raft.persist-before-reply'],
     suspect: 'pivot',
     needs: 'crashes',
     setUp: ['elect pivot all', 'write pivot quorum'],
     finish: ['restart pivot', ...OVERRULE],
   },
   'snapshot-restart': {
-    rules: ['snapshot-at-start', 'snapshot-of-index', 'snapshot-term', 'persist'],
+    rules: [
+      'raft.apply-order/snapshot-at-start',
+      'services.linearizability/snapshot-of-index',
+      'raft.follows-paper/snapshot-term',
+      'raft.persist-before-reply',
+    ],
     suspect: 'pivot',
     needs: 'snapshots',
     sizes: ODD,
@@ -210,7 +235,7 @@ export const SCHEDULES: Readonly<Record<Premise, Schedule>> = {
     finish: ['write left quorum'],
   },
   'deposed-leader-asked': {
-    rules: ['read-through-log'],
+    rules: ['services.linearizability/read-through-log'],
     suspect: 'left',
     needs: 'clients',
     setUp: OVERRULE,

@@ -31,7 +31,7 @@ export function checkCommit(group: GroupModel, step: Step, term: number, index: 
     if (!countsItself || index <= server.least.index || server.heard !== term || entry.term !== term) return;
     if (group.isSaved(server, entry) === false) {
       const what: Action = { kind: 'counting-itself', action, holders, size: group.size };
-      group.suspect(step, 'persist', what, { indices: [server.least.index + 1, index] });
+      group.suspect(step, 'raft.persist-before-reply', what, { indices: [server.least.index + 1, index] });
     }
     server.least = entry;
     server.leastSince = { node: step.node, event: step.event, action: { kind: 'commits-entry', entry } };
@@ -41,13 +41,18 @@ export function checkCommit(group: GroupModel, step: Step, term: number, index: 
   const { stale } = leadership;
   if (holders * 2 > group.size) {
     const what: Action = { kind: 'of-earlier-term', action, entryTerm: entry.term, term };
-    group.suspect(step, 'own-term', what, { indices });
+    group.suspect(step, 'raft.leader-completeness/own-term', what, { indices });
   } else if (stale !== undefined && stale.call.lastIndex >= index) {
     const what: Action = { kind: 'counts-stale-acknowledgment', stale: stale.call.term, index, term };
-    group.suspect({ ...step, event: stale.event }, 'late-reply', what, { indices });
+    group.suspect({ ...step, event: stale.event }, 'raft.follows-paper/late-reply', what, { indices });
   } else {
     const what: Action = { kind: 'without-majority', action, holders, size: group.size };
-    group.suspect(step, holders * 2 === group.size ? 'more-than-half' : 'count-replicas', what, { indices });
+    group.suspect(
+      step,
+      holders * 2 === group.size ? 'raft.commit-needs-a-majority/more-than-half' : 'raft.commit-needs-a-majority',
+      what,
+      { indices },
+    );
   }
   // Followers are right to believe their leader.
   group.committed = entry;
@@ -64,7 +69,9 @@ export function checkFollowerCommit(group: GroupModel, step: Step, index: number
       ? { rpc: call.name, field: call.names.commit, commit: call.leaderCommit, last: call.lastIndex }
       : undefined;
   const what: Action = { kind: 'applies-uncommitted', index, told };
-  group.suspect(step, 'follower-commit', what, { indices: [index, index + group.leaderships.size] });
+  group.suspect(step, 'raft.state-machine-safety/follower-commit', what, {
+    indices: [index, index + group.leaderships.size],
+  });
 }
 
 /** A server applies an index that does not follow the one before. */
@@ -82,12 +89,12 @@ export function checkApplyOrder(group: GroupModel, step: Step, index: number): v
     const basis: SeenStep[] = [
       { node, event: snapshot.event, action: { kind: 'gets-snapshot', upTo: snapshot.call.index } },
     ];
-    group.suspect(step, 'snapshot-in-turn', what, { ...more, basis });
+    group.suspect(step, 'raft.apply-order/snapshot-in-turn', what, { ...more, basis });
   }
   // The index of the snapshot on the disk is unknown, so any first index may be the right one.
   if (applied === 0 && snapshot === undefined && hasSnapshot && restartedIn > 0 && step.isCut) {
     const basis: SeenStep[] = [{ node, event: restartedIn, action: { kind: 'restarts-from-snapshot' } }];
     const what: Action = { kind: 'applies-after-gap', index };
-    group.suspect(step, 'snapshot-at-start', what, { ...more, basis });
+    group.suspect(step, 'raft.apply-order/snapshot-at-start', what, { ...more, basis });
   }
 }

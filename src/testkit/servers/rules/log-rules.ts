@@ -38,7 +38,10 @@ function blameRequest(group: GroupModel, step: Step, call: Call, index: number):
   if (wasHidden && candidacy !== undefined && leadership !== undefined && index > call.index) {
     const what: Action = { kind: 'hides-entry', place: placeOf(candidacy.call), entry: said };
     const field = candidacy.call.names.index;
-    group.suspect({ ...step, event: candidacy.event }, 'true-vote-request', what, { indices, ...(field && { field }) });
+    group.suspect({ ...step, event: candidacy.event }, 'raft.election-restriction/true-vote-request', what, {
+      indices,
+      ...(field && { field }),
+    });
     leadership.base = said;
     return;
   }
@@ -46,7 +49,9 @@ function blameRequest(group: GroupModel, step: Step, call: Call, index: number):
   const place = field === undefined ? undefined : placeOf(call);
   group.suspect(
     step,
-    said.term <= 0 && server.hasSnapshot ? 'snapshot-term' : 'true-append-request',
+    said.term <= 0 && server.hasSnapshot
+      ? 'raft.follows-paper/snapshot-term'
+      : 'raft.state-machine-safety/true-append-request',
     { kind: 'sends-wrong-term', rpc: call.name, place, said, term: known.term },
     // Some programs fill these fields only if there are entries.
     { indices, isSure: call.entries.length > 0 || call.kind === 'snapshot', ...(field && { field }) },
@@ -106,7 +111,7 @@ export function checkFollower(group: GroupModel, step: Step, call: Call): void {
   if (isAccepted && call.term < arrival.term) {
     const what: Action = { kind: 'accepts-stale-rpc', rpc: call.name, stale: call.term, term: arrival.term };
     const indices = [call.index + 1, Number.POSITIVE_INFINITY] as const;
-    group.suspect(step, 'refuse-old-term', what, { indices, isSure: call.entries.length > 0 });
+    group.suspect(step, 'raft.follows-paper/refuse-old-term', what, { indices, isSure: call.entries.length > 0 });
   }
   if (isAccepted && call.kind === 'append' && !checkMatch(group, step, call) && call.entries.length === 0) return;
   if (Number.isNaN(call.lastIndex) || node === leadership.leader) return;
@@ -144,7 +149,7 @@ export function checkMatch(group: GroupModel, step: Step, call: Call): boolean {
   const own = call.index > last.index ? undefined : { index: call.index, term: group.termAt(last.term, call.index) };
   group.suspect(
     step,
-    'match-previous',
+    'raft.state-machine-safety/match-previous',
     { kind: 'accepts-mismatch', rpc: call.name, place: placeOf(call), own },
     {
       indices: [group.shared(last, call.term).index + 1, Number.POSITIVE_INFINITY],
@@ -167,7 +172,7 @@ function checkTail(group: GroupModel, step: Step, call: Call): void {
   const all = [...group.leaderships.values()].flatMap(({ marks }) => [...marks.values()]);
   if (all.filter((other) => other.includes(mark)).length > 1) return;
   const isSnapshot = call.kind === 'snapshot';
-  const rule = isSnapshot ? 'discard-for-snapshot' : 'truncate-all';
+  const rule = isSnapshot ? 'raft.state-machine-safety/discard-for-snapshot' : 'raft.state-machine-safety/truncate-all';
   const what: Action = {
     kind: 'keeps-tail-after',
     isSnapshot,
@@ -217,7 +222,11 @@ function blameRestart(group: GroupModel, node: number, isSure: boolean): void {
   const { least, leastSince, restartedIn } = server;
   const what: Action = { kind: 'forgets-entry', entry: least };
   const basis = leastSince ? [leastSince] : [];
-  group.suspect({ node, event: restartedIn }, 'persist', what, { indices: [1, least.index], basis, isSure });
+  group.suspect({ node, event: restartedIn }, 'raft.persist-before-reply', what, {
+    indices: [1, least.index],
+    basis,
+    isSure,
+  });
   server.least = EMPTY;
 }
 
@@ -228,7 +237,9 @@ function blameCut(group: GroupModel, node: number, isSure: boolean, mayBeCompact
   const { call, event } = shorter;
   group.suspect(
     { node, event },
-    call.kind === 'snapshot' ? 'keep-after-snapshot' : 'truncate-on-conflict',
+    call.kind === 'snapshot'
+      ? 'raft.leader-completeness/keep-after-snapshot'
+      : 'raft.leader-completeness/truncate-on-conflict',
     { kind: 'truncates-without-conflict', index: least.index, rpc: call.name, last: call.lastIndex },
     { indices: [call.lastIndex + 1, least.index], basis: leastSince ? [leastSince] : [], isSure, mayBeCompaction },
   );
