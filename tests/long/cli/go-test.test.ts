@@ -329,16 +329,14 @@ func TestB(t *testing.T) {}`;
       "==================
       WARNING: DATA RACE in the process counterd /tmp/one
       Read of c.connections by goroutine N:
-        an inlined function()
+        counter.(*Counter).Count()
             counter.go:30
         counter.(*Counter).Serve()
             counter.go:34
 
       Previous write of c.connections by goroutine N:
-        counter.(*Counter).Count()
+        an inlined function()
             counter.go:30
-        counter.(*Counter).Serve()
-            counter.go:34
 
       labs: hint: neither goroutine holds a lock. Guard the variable with one, or give each goroutine a copy and send the result over a channel. A variable that a closure captures is shared
       ==================

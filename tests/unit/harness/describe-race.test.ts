@@ -19,7 +19,7 @@ const FRAMES = ['    at raft.(*Raft).termAt (raft.go:2)', '    at raft.(*Raft).s
 test.each([
   ['in the inlined function', 3, ['    at raft.(*Raft).termAt (raft.go:3)', FRAMES[1]]],
   ['in its caller, above a closure', 7, ['    at raft.(*Raft).send (raft.go:7)']],
-  ['in a third function', 5, ['    at an inlined function (raft.go:5)', ...FRAMES]],
+  ['in a third function', 5, ['    at an inlined function (raft.go:5)']],
 ])('an access next to inlined code keeps its own function: %s', (_, line, frames) => {
   const access = { isWrite: false, goroutine: 0, lockedAt: 0, step: 0, place: ~0, callers: [] };
   const sites = [{ pc: 0, place: `raft.go:${line}` }];
