@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { EDITION } from '../../../src/base/edition.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
@@ -16,6 +16,7 @@ function labsAlone(folder: string, ...args: string[]): string {
     // A process that is left behind must not keep the sandbox open.
     '--die-with-parent',
     ...['--unshare-pid', '--unshare-net', '--dev', '/dev', '--clearenv', '--setenv', 'TMPDIR', folder],
+    ...['--setenv', 'LD_LIBRARY_PATH', sandbox.libraries.map(dirname).join(':')],
     ...readable.flatMap((path) => ['--ro-bind', path, path]),
     ...['--bind', folder, folder, '--chdir', folder],
   ];
