@@ -28,9 +28,13 @@ export interface UnitResult {
 }
 
 /** A run without what depends on the machine, and what no report shows. */
-export function asResult({ key }: Unit, { durationMs, courseRun: _, ...run }: RunResult): UnitResult {
+export function asResult({ key }: Unit, { durationMs, courseRun, ...run }: RunResult): UnitResult {
   const { failure, findings } = run;
-  const told = { failure: failure && stored(failure), ...(findings && { findings: findings.map(stored) }) };
+  const told = {
+    failure: failure && stored(failure),
+    ...(courseRun?.failure && { courseFailure: stored(courseRun.failure) }),
+    ...(findings && { findings: findings.map(stored) }),
+  };
   return { key, run: { ...run, ...told, faults: [], losses: [], nodes: [] }, durationMs: Math.round(durationMs) };
 }
 

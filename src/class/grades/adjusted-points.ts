@@ -170,7 +170,7 @@ export function accountsOf({ headline, tests }: Loss): LostTest[] {
     ...each,
     facts: [
       ...(each.headline === headline ? [] : [['observed', each.headline] as const]),
-      ...each.facts.filter(([name]) => place === 0 || name === 'replay' || name === 'seed'),
+      ...each.facts.filter(([name]) => place === 0 || ['replay', 'seed', 'later'].includes(name)),
       ...(each.test.passed > 0 ? [['seeds', `${each.test.passed} of ${each.test.runs} pass`] as const] : []),
     ],
   }));
@@ -180,9 +180,10 @@ function earnedByRuns({ id, earned }: TestGrade, { adjustments = [] }: Submissio
   return sumPoints([earned, -(adjustments.find(({ target }) => target?.id === id)?.change ?? 0)]);
 }
 
-/** A run that the student can replay comes first, and then one with a proved line. */
+/** A run that the student can replay comes first, then one with a proved line, and then one that shows the course's failure. */
 function byUse(a: TestReport | undefined, b: TestReport | undefined): number {
-  const rankOf = (run?: TestReport) => [Number(!run?.failure?.replay), Number(!run?.failure?.rootCause?.place)];
+  const rankOf = (run?: TestReport) =>
+    [run?.failure?.replay, run?.failure?.rootCause?.place, run?.courseFailure].map((each) => Number(!each));
   return compareRanks(rankOf(a), rankOf(b));
 }
 

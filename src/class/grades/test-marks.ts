@@ -27,6 +27,7 @@ export interface TestMarks
 interface StoredResult extends FinishedRun {
   goVersions?: string[];
   explanation?: UnitRun['explanation'];
+  courseFailure?: UnitRun['courseFailure'];
 }
 
 /** Marks the tests of one submission, from the results in the journal. */
@@ -69,22 +70,26 @@ function resultsOf(entry: ClassEntry, recorded: Recorded): StoredResult[] {
       if (entry.isMissing || entry.question !== undefined || verdict === undefined)
         return { plannedRun, run: { ...EMPTY_RUN, status: 'skipped', failure: null } };
       const goVersions = results.recordsOf(key).flatMap(({ goVersion }) => goVersion ?? []);
-      const { explanation } = results.runsOf(key).find((run) => run.explanation && run.digest === verdict.digest) ?? {};
-      return { plannedRun, goVersions, explanation, run: { ...verdict, durationMs: 0 } };
+      // Only a seed's first run has the course's failure, and only its second an explanation.
+      const alike = results.runsOf(key).filter(({ digest }) => digest === verdict.digest);
+      const explanation = alike.find((each) => each.explanation)?.explanation;
+      const courseFailure = alike.find((each) => each.courseFailure)?.courseFailure;
+      const { courseFailure: _, ...run } = verdict;
+      return { plannedRun, goVersions, explanation, courseFailure, run: { ...run, durationMs: 0 } };
     }),
   );
 }
 
-/** A journal may explain several runs of a test, as after a regrade. The grades have only that of the leading failure. */
+/** A journal may explain several runs of a test. The grades have the cause and the course's failure only for the leading one. */
 function withExplanations(results: readonly StoredResult[]): StoredResult[] {
   const leading = groupsOf(results, ({ plannedRun }) => plannedRun.test.id).map((own) =>
     leadingFailure(own, ({ run }) => run),
   );
   return results.map((result) => {
-    const { run, explanation } = result;
-    return run.failure && explanation && leading.includes(result)
-      ? { ...result, run: { ...run, failure: { ...run.failure, rootCause: explanation.rootCause } } }
-      : result;
+    const { run, explanation, courseFailure } = result;
+    if (run.failure === null || !leading.includes(result)) return result;
+    const failure = { ...run.failure, ...(explanation && { rootCause: explanation.rootCause }) };
+    return { ...result, run: { ...run, failure, ...(courseFailure && { courseFailure }) } };
   });
 }
 
@@ -111,7 +116,9 @@ function withoutSecrets(document: ReportDocument, spec: GradeSpec, entry: ClassE
       if (heldOut === undefined) return test;
       const findings = test.findings?.map((finding) => ({ ...finding, replay: '' }));
       const failure = test.failure && { ...test.failure, replay: '' };
-      return { ...test, seed: 0, heldOut, failure, ...(findings && { findings }) };
+      const courseFailure = test.courseFailure && { ...test.courseFailure, replay: '' };
+      const failures = { failure, ...(courseFailure && { courseFailure }), ...(findings && { findings }) };
+      return { ...test, seed: 0, heldOut, ...failures };
     }),
   }));
   return { ...document, parts };

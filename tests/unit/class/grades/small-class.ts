@@ -63,11 +63,13 @@ export interface Student extends Partial<ClassEntry> {
   /** The digest of a unit's runs; absent: one that no other student has. */
   runsAs?: (unit: Unit) => string;
   runFacts?: Partial<UnitRun>;
+  /** The facts that only the first run of a unit has. */
+  firstFacts?: (unit: Unit) => Partial<UnitRun>;
 }
 
 /** The document of a class, made from a journal in which every failure has happened twice. */
 export function classOf(students: readonly Student[], spec = SPEC): ClassDocument {
-  const entries = students.map(({ fate, courseStatus: _, runsAs: __, runFacts: ___, ...facts }) => ({
+  const entries = students.map(({ fate, courseStatus: _, runsAs: __, runFacts: ___, firstFacts: ____, ...facts }) => ({
     student: {},
     digest: fate === undefined ? '' : `code of ${facts.id}`,
     problem: fate === undefined ? 'nothing was submitted' : null,
@@ -78,7 +80,7 @@ export function classOf(students: readonly Student[], spec = SPEC): ClassDocumen
     extension: null,
     ...facts,
   }));
-  const records = students.flatMap(({ id, fate, courseStatus, runsAs, runFacts }) =>
+  const records = students.flatMap(({ id, fate, courseStatus, runsAs, runFacts, firstFacts }) =>
     unitsOf(spec, fate === undefined ? [] : [{ digest: `code of ${id}` }]).flatMap((unit) => {
       const status = fate?.(unit);
       if (status === undefined) return [];
@@ -87,7 +89,8 @@ export function classOf(students: readonly Student[], spec = SPEC): ClassDocumen
         ...runFacts,
         ...(courseStatus && { courseStatus }),
       };
-      return Array.from({ length: status === 'passed' ? 1 : 2 }, () => recordOf(unit, result));
+      const first = recordOf(unit, { ...result, ...firstFacts?.(unit) });
+      return status === 'passed' ? [first] : [first, recordOf(unit, result)];
     }),
   );
   return makeClassDocument(spec, new ClassResults([{ type: 'class', entries }, ...records]));
