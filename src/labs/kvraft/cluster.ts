@@ -1,13 +1,11 @@
 import type { KvOutput } from 'porcupine-ts';
 import type { KvInput } from '../../checker/kv-history.ts';
-import { wrongRead } from '../../checker/wrong-read.ts';
 import { linearizability } from '../../contract/services.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { expectLinearizable } from '../../testkit/key-value/expect-linearizable.ts';
 import { type ClerkRecords, KvClerk } from '../../testkit/key-value/kv-clerk.ts';
 import { ServiceGroup } from '../../testkit/key-value/service-group.ts';
 import type { FailureDetails } from '../../testkit/lab-test/failure.ts';
-import { anomalyIn } from '../../testkit/lab-test/observations/anomalies.ts';
 import { within } from '../../testkit/lab-test/within.ts';
 
 const READ_AGAIN_MS = 10_000;
@@ -31,14 +29,6 @@ export class KvCluster extends ServiceGroup<KvClerk, KvInput, KvOutput> {
     const value = await this.soon(clerk.get(key));
     if (value === expected) return;
     await this.blame([key], clerk.wrongValue(key, value, expected));
-  }
-
-  /** What the latest get proves about the writes of its key, whose texts need not be unique. */
-  wrongLastGet(): FailureDetails | undefined {
-    const operations = this.history.operations();
-    const get = operations.findLast(({ input }) => input.op === 'get');
-    const wrong = get && wrongRead(operations, get);
-    return wrong && anomalyIn([wrong.write ?? [], wrong.read].flat(), wrong.kind);
   }
 
   /** @throws PropertyViolated when the history so far is not linearizable. */

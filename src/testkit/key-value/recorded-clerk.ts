@@ -31,6 +31,11 @@ export abstract class RecordedClerk<Input extends { op: string; key: string }, O
     records.answers.add(node);
   }
 
+  /** The operations of all clerks so far. */
+  protected get operations(): ReturnType<KvHistory<Input, Output>['operations']> {
+    return this.#records.history.operations();
+  }
+
   /** @param form that of the result; undefined if any result will do. @param read turns the result's JSON into the output. */
   protected async perform<Result extends Output>(
     input: Input,

@@ -3,8 +3,9 @@ import { isLinearizableByTrial } from '../../../packages/porcupine-ts/tests/brut
 import { store } from '../../../packages/porcupine-ts/tests/planted-histories.ts';
 import { holds, seeds } from '../../../packages/porcupine-ts/tests/property.ts';
 import { RandomStream } from '../../../src/base/random.ts';
-import { describeKv } from '../../../src/checker/kv-history.ts';
+import { describeKv, KvHistory } from '../../../src/checker/kv-history.ts';
 import { wrongRead } from '../../../src/checker/wrong-read.ts';
+import { KvClerk } from '../../../src/testkit/key-value/kv-clerk.ts';
 
 const TEXTS = ['', 'a', 'b', 'c', 'ab'];
 
@@ -35,4 +36,18 @@ test('with recurring and empty texts, a read is called wrong only if no order of
     }
   });
   expect(met).toEqual(new Set(['never-written', 'twice', 'twice-or-late', 'missed']));
+});
+
+test.each([
+  ['xx', { kind: 'not-linearizable', anomaly: 'twice' }],
+  ['', { kind: 'not-linearizable', anomaly: 'missed' }],
+  ['x', { kind: 'wrong-result' }],
+])('a clerk that has got %j after one append names an anomaly only if its own get proves one', (value, seen) => {
+  const history = new KvHistory();
+  const perform = (client, input, output) => history.return(history.call(client, { key: 'k', ...input }, 0), output, 0);
+  perform('clerk 0', { op: 'append', value: 'x' }, undefined);
+  perform('clerk 0', { op: 'get' }, value);
+  perform('clerk 1', { op: 'get' }, 'never written');
+  const clerk = new KvClerk({}, { spec: { name: 'clerk 0' } }, { history, answers: new Set() });
+  expect(clerk.wrongValue('k', value, 'another value')).toMatchObject(seen);
 });

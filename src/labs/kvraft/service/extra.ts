@@ -378,7 +378,7 @@ async function expectText(
 ): Promise<void> {
   const value = await cluster.soon(clerk.get(key));
   if (value === text) return;
-  const seen = cluster.wrongLastGet() ?? clerk.wrongValue(key, value, text);
+  const seen = clerk.wrongValue(key, value, text);
   withCauses(new Map([[wholeValues, causes]]), () => cluster.fail(wholeValues, seen));
 }
 
