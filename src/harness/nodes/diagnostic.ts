@@ -19,8 +19,9 @@ export interface Diagnostic {
   hint: string;
   /** A stack inside the bundle; empty when there is none. */
   stack: string;
-  /** `unsent`: the name of the field. */
+  /** `unsent`: the names of the field and of its struct. They take the place of the texts. */
   field?: string;
+  struct?: string;
   /**
    * `standstill`: a loop never ends. A busy one waits for something, and an endless one computes. Either has its place already,
    * so the run is not repeated for places.
@@ -61,7 +62,7 @@ export function diagnosticsIn(notes: string): Diagnostic[] {
 }
 
 function readDiagnostic(json: string): Diagnostic {
-  const { kind, message, actual, hint, stack, field, loop } = JSON.parse(json);
+  const { kind, message, actual, hint, stack, field, struct, loop } = JSON.parse(json);
   return {
     kind: KINDS.includes(kind) ? kind : 'warning',
     message: String(message),
@@ -69,6 +70,7 @@ function readDiagnostic(json: string): Diagnostic {
     hint: String(hint),
     stack: String(stack),
     ...(field !== undefined && { field: String(field) }),
+    ...(struct !== undefined && { struct: String(struct) }),
     ...((loop === 'busy' || loop === 'endless') && { loop }),
   };
 }

@@ -6,7 +6,8 @@ import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import type { OperationEvents } from '../../testkit/key-value/kv-evidence.ts';
 import { OneServer } from '../../testkit/key-value/one-server.ts';
-import { evidence, Inconclusive, PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import { evidence, PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import { Inconclusive } from '../../testkit/lab-test/inconclusive.ts';
 import { anomalyIn, showEnd, showOperation } from '../../testkit/lab-test/observations/anomalies.ts';
 import { namedCall } from '../../testkit/lab-test/observations/calls.ts';
 import { cut } from '../../testkit/lab-test/observations/queries.ts';
@@ -88,7 +89,8 @@ const MODEL: Model<string, KvInput, KvOutput> = {
 function expectAppendsLinearizable(operations: readonly KvOperation[]): void {
   const verdict = checkLinearizable(MODEL, operations);
   if (verdict.outcome === 'ok') return;
-  if (verdict.outcome === 'unknown') throw new Inconclusive('hard-history', oneAtATime, verdict.reason);
+  if (verdict.outcome === 'unknown')
+    throw new Inconclusive(oneAtATime, { kind: 'undecided-history', reason: verdict.reason });
   const { wrong, others } = shortestIllegalPast(MODEL, operations);
   const seen = [...others.filter(({ returnAt }) => returnAt !== undefined), wrong];
   const { op, key } = wrong.input;

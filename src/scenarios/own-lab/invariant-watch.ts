@@ -52,12 +52,7 @@ export class InvariantWatch implements Observer {
       this.#onCheck = resolve;
     });
     if (await endsWithin(this.#world, ANSWER_MS, checked)) return;
-    throw doubtfulScenario({
-      message: 'the invariants cannot be checked, because the nodes never show their states at the same time',
-      expected: '',
-      actual: `for ${ANSWER_MS / 1000} s after the test, the method State of some node was always waiting`,
-      hint: 'free the lock that State takes before you call a peer or sleep',
-    });
+    throw doubtfulScenario({ kind: 'states-never-shown', waitedMs: ANSWER_MS });
   }
 
   onStop(node: SimNode): void {

@@ -2,7 +2,6 @@ import { firstNames } from '../../base/first-names.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import type { World } from '../../harness/world.ts';
 import { placeOf } from '../../testkit/lab-test/explain-end.ts';
-import type { Inconclusive, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { type LabTest, type PreparedTest, partOf } from '../../testkit/lab-test/lab-test.ts';
 import { minimumsOf, requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
 import type { Finding } from '../../testkit/lab-test/test-run.ts';
@@ -69,7 +68,8 @@ function prepare(world: World, scenario: UserScenario, openRealm: OpenRealm): Pr
         judge?.();
         const unmatched = unmatchedFilter(context, scenario);
         isExcused = unmatched !== undefined;
-        if (unmatched) throw excusedBy(unmatched, error);
+        if (unmatched)
+          throw doubtfulScenario({ kind: 'unmatched-filter', assertion: error.details, warning: unmatched });
         if (setup.blame) throw setup.blame(error.details);
         const { endedFaults } = context.waits;
         throw endedFaults === undefined ? error : await afterUnmetCondition(probe(), endedFaults);
@@ -116,9 +116,4 @@ function unmatchedFilter({ filters, driver: { world } }: Context, scenario: User
     ...placeOf(world),
     scenario: at,
   };
-}
-
-/** A check that may count on such a filter proves nothing. */
-function excusedBy({ message, hint }: Finding, { details }: PropertyViolated): Inconclusive {
-  return doubtfulScenario({ ...details, message: `${details.message}, but ${message}`, hint });
 }

@@ -2,8 +2,9 @@ import { scenarioPasses } from '../../contract/all-labs.ts';
 import type { Property, Rule } from '../../contract/contract.ts';
 import { delaysMessages } from '../../harness/holds.ts';
 import type { World } from '../../harness/world.ts';
-import { type Evidence, Inconclusive, PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import { type Evidence, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { isOfLiveness } from '../../testkit/lab-test/hangs.ts';
+import { END_THE_FAULT, Inconclusive, type Reason } from '../../testkit/lab-test/inconclusive.ts';
 import type { Words } from '../../testkit/lab-test/observations/kind.ts';
 import { cut } from '../../testkit/lab-test/observations/queries.ts';
 import { Mistake } from '../mistake.ts';
@@ -16,14 +17,13 @@ export const SCENARIO_WORKS: Property = {
 };
 
 /** The end of a run for which the scenario may be to blame. */
-export function doubtfulScenario({ message, expected, actual, hint = '' }: Words): Inconclusive {
-  const details = { cause: 'broken-scenario', expected, actual, hint } as const;
-  return new Inconclusive('doubtful-scenario', SCENARIO_WORKS, message, details);
+export function doubtfulScenario(reason: Reason): Inconclusive {
+  return new Inconclusive(SCENARIO_WORKS, reason);
 }
 
 /** The end of a run whose scenario has a mistake. */
 export function brokenScenario({ message, hint }: Mistake): Inconclusive {
-  return doubtfulScenario({ message: `the test cannot go on: ${message}`, expected: '', actual: '', hint });
+  return doubtfulScenario({ kind: 'mistaken-scenario', message, hint });
 }
 
 /** Quotes the words that a user has given to a check, if there are any. @param check `an invariant`. */
@@ -34,7 +34,7 @@ export function quoting(check: string, words: string): string {
 /** An assertion counts on the faults that its scenario has set up. So it proves nothing if `labs shrink` or `fuzz` has changed them. */
 export function failedAssertion({ variation, isFaultFree }: World, words: Words): Error {
   if (isFaultFree || variation.omittedFaults?.length || delaysMessages(variation))
-    return brokenScenario(new Mistake('this run changes the faults that an assertion may count on'));
+    return doubtfulScenario({ kind: 'changed-faults' });
   return new PropertyViolated(scenarioPasses, { kind: 'assertion', ...words, cause: 'assertion', evidence: [] });
 }
 
@@ -55,26 +55,13 @@ export function absentValue(
   return new PropertyViolated(rule, { kind: 'absent-value', ...seen, cause: 'assertion', evidence });
 }
 
-const REMEDY = 'end that fault first, or use completes() for an operation that may hang';
-
-/** Only a person can tell whether correct code has to get past these faults. */
-export function hinderedWait(
-  verb: string,
-  faults: string,
-  actual: string = 'the scenario went on once labs had ended its faults',
-): Inconclusive {
-  const hint = `if correct code gets past such a fault, the solution has a bug; otherwise ${REMEDY}`;
-  return doubtfulScenario({ message: `${verb}() times out while ${faults}`, expected: '', actual, hint });
-}
-
 /**
  * The verdict on an `until` that stays false even after labs has ended the faults. By then they may have decided something for
  * good, such as who is elected. So only a solution that no longer works at all is proved wrong.
  */
 export function afterUnmetCondition(probe: Promise<unknown>, faults: string): Promise<unknown> {
-  const actual = 'the condition stayed false after labs had ended these faults, but the servers worked';
   return probe.then(
-    () => hinderedWait('until', faults, actual),
+    () => doubtfulScenario({ kind: 'unmet-condition', faults }),
     (error: unknown) => (isOfLiveness(error) ? evenWithoutFaults(error, faults) : error),
   );
 }
@@ -86,7 +73,7 @@ export function evenWithoutFaults(violation: PropertyViolated, faults: string): 
 }
 
 export function blockedWait(verb: string, obstacle: string): Mistake {
-  return new Mistake(`${verb}() waits while ${obstacle}`, REMEDY);
+  return new Mistake(`${verb}() waits while ${obstacle}`, END_THE_FAULT);
 }
 
 /** Tells whether one of the scenario's own checks has failed. */

@@ -5,7 +5,8 @@ import type { KvOperation } from '../../checker/kv-history.ts';
 import { endOf, precedes, wrongRead } from '../../checker/wrong-read.ts';
 import type { Rule } from '../../contract/contract.ts';
 import { durableWrites, exactlyOnce, freshReads, linearizability, wholeValues } from '../../contract/services.ts';
-import { Inconclusive, PropertyViolated } from '../lab-test/failure.ts';
+import { PropertyViolated } from '../lab-test/failure.ts';
+import { Inconclusive } from '../lab-test/inconclusive.ts';
 import { anomalyIn } from '../lab-test/observations/anomalies.ts';
 import type { AnomalyName } from '../lab-test/observations/history-anomalies.ts';
 import { type NearMiss, remark } from '../lab-test/remarks.ts';
@@ -39,7 +40,7 @@ export function expectLinearizable(operations: readonly KvOperation[], logs: rea
   const verdict = checkLinearizable(kvModel, operations);
   if (verdict.outcome === 'ok') return;
   if (verdict.outcome === 'unknown') {
-    throw new Inconclusive('hard-history', linearizability, verdict.reason);
+    throw new Inconclusive(linearizability, { kind: 'undecided-history', reason: verdict.reason });
   }
   const explanation = explain(operations, verdict);
   const { property } = explanation;

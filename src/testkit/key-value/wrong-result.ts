@@ -1,7 +1,8 @@
 import { HistoryError } from 'porcupine-ts';
 import { groupBy } from '../../base/group-by.ts';
 import type { KvOperation, VersionedOperation } from '../../checker/kv-history.ts';
-import { Inconclusive, PropertyViolated } from '../lab-test/failure.ts';
+import { PropertyViolated } from '../lab-test/failure.ts';
+import { Inconclusive } from '../lab-test/inconclusive.ts';
 import { clientOperations, parsed } from '../lab-test/observations/queries.ts';
 import type { RecordedStep, RunRecord } from '../lab-test/observed-run/run-record.ts';
 import type { RunFailure } from '../lab-test/test-run.ts';

@@ -1,9 +1,9 @@
 import type { Property } from '../../contract/contract.ts';
 import type { Series } from '../../harness/repeats.ts';
 import { abbreviate } from '../../harness/trace/abbreviate.ts';
-import { evidence, Inconclusive } from './failure.ts';
+import { evidence } from './failure.ts';
 import { withoutType } from './go-names.ts';
-import { endedBy } from './observations/endings.ts';
+import { Inconclusive } from './inconclusive.ts';
 
 const makesProgress: Property = {
   name: 'makes progress',
@@ -14,18 +14,14 @@ const makesProgress: Property = {
 /** The end of a run for which nobody wants to wait. It has no verdict, because such a run may still pass. */
 export function onlyRepeats({ last: { from, to, method }, count, reply, event }: Series): Inconclusive {
   const rpc = withoutType(method);
-  const ending = endedBy({
+  return new Inconclusive(makesProgress, {
     kind: 'only-repeats',
     from: from.spec.name,
     to: to.spec.name,
     rpc,
     count,
     reply: abbreviate(reply),
-  });
-  return new Inconclusive('only-repeats', makesProgress, ending.message, {
-    ...ending,
-    cause: 'repeats',
-    evidence: [evidence('consequence', { event, node: from }, { kind: 'gets-same-reply', rpc })],
+    last: evidence('consequence', { event, node: from }, { kind: 'gets-same-reply', rpc }),
   });
 }
 

@@ -1,5 +1,6 @@
 import { uniqueBy } from '../../base/group-by.ts';
 import type { Diagnostic } from '../../harness/nodes/diagnostic.ts';
+import { exportAdvice } from '../../harness/nodes/go/describe-warning.ts';
 import type { World } from '../../harness/world.ts';
 import { placeOf } from './explain-end.ts';
 import type { Finding } from './test-run.ts';
@@ -15,7 +16,7 @@ export function unsentFindings(diagnostics: readonly Diagnostic[], world: Pick<W
   const lost = diagnostics.filter(({ kind }) => kind === 'unsent');
   return uniqueBy(lost, ({ stack }) => stack)
     .slice(0, FIELDS_MAX)
-    .map(({ message, actual, hint, stack }) => ({
+    .map(({ field = '', struct = '', stack }) => ({
       reason: 'unsent field',
       key: `unsent ${stack}`,
       kind: 'safety',
@@ -24,11 +25,14 @@ export function unsentFindings(diagnostics: readonly Diagnostic[], world: Pick<W
       property: 'fields are exported',
       statement: 'an RPC carries only the fields whose names begin with a capital letter',
       observed: 'unsent-field',
-      message,
-      expected: 'the receiver gets every value that the sender has set',
-      actual,
-      hint,
+      ...describeUnsent(field, struct),
       ...placeOf(world),
       stack,
     }));
+}
+
+function describeUnsent(field: string, struct: string): Pick<Finding, 'message' | 'expected' | 'actual' | 'hint'> {
+  const message = `an RPC has lost the value of the field ${field} of ${struct}`;
+  const expected = 'the receiver gets every value that the sender has set';
+  return { message, expected, actual: message, hint: exportAdvice(field, struct) };
 }

@@ -3,7 +3,8 @@ import { progress } from '../../../src/contract/replicated.ts';
 import { linearizability } from '../../../src/contract/services.ts';
 import type { Host } from '../../../src/harness/nodes/host.ts';
 import { KVRAFT_ENTRY } from '../../../src/labs/kvraft/entry.ts';
-import { Inconclusive, PropertyViolated } from '../../../src/testkit/lab-test/failure.ts';
+import { PropertyViolated } from '../../../src/testkit/lab-test/failure.ts';
+import { Inconclusive } from '../../../src/testkit/lab-test/inconclusive.ts';
 import { runTest } from '../../../src/testkit/lab-test/run-test.ts';
 import type { TestRun } from '../../../src/testkit/lab-test/test-run.ts';
 
@@ -24,7 +25,7 @@ function run(driver: () => Promise<void>, judge: () => void = () => {}): Promise
 
 test('a checker that cannot tell makes a run neither passed nor failed', async () => {
   const { status, failure } = await run(async () => {
-    throw new Inconclusive('hard-history', linearizability, 'the checker gave up');
+    throw new Inconclusive(linearizability, { kind: 'undecided-history', reason: 'the checker gave up' });
   });
   expect(status).toBe('inconclusive');
   expect(failure).toMatchObject({ property: 'linearizability', message: 'the checker gave up', expected: 'a verdict' });
@@ -56,7 +57,7 @@ const findsALoss = () => {
   });
 };
 const cannotTell = () => {
-  throw new Inconclusive('hard-history', linearizability, 'the checker gave up');
+  throw new Inconclusive(linearizability, { kind: 'undecided-history', reason: 'the checker gave up' });
 };
 
 test.each([

@@ -2,7 +2,7 @@ import type { Diagnostic } from '../diagnostic.ts';
 
 /** Warnings of labgob (`src/sdk/go/labgob/check.go`) and net/rpc (`src/sdk/go/net/register.go`), with advice. */
 const WARNINGS: readonly (readonly [RegExp, (...groups: string[]) => string])[] = [
-  [/^labgob error: lower-case field (\S+) of (\S*)/, capitalize],
+  [/^labgob error: lower-case field (\S+) of (\S*)/, exportAdvice],
   [/^labs warning: Decode has failed/, () => 'call labgob.Register before you start Raft or read a snapshot'],
   [
     /rpc\.Register: type (\S+) /,
@@ -22,7 +22,7 @@ const VALID_APPLY =
   'a service takes a command only from an ApplyMsg with CommandValid: true and a CommandIndex, which starts at 1';
 
 /** The warning of `src/sdk/go/labrpc/encode.go`. */
-const UNSENT = /^labs warning: (an RPC has lost the value of the field (\S+) of (\S*))/;
+const UNSENT = /^labs warning: an RPC has lost the value of the field (\S+) of (\S*)/;
 
 /** labgob only warns, so its line is never the reason why a program exits. */
 export function isOfLabgob(line: string): boolean {
@@ -45,9 +45,8 @@ export function describeWarning(line: string): Diagnostic {
   if (ignored !== undefined)
     return { kind: 'ignored', message: ignored, actual: ignored, hint: VALID_APPLY, stack: '' };
   const stack = /\bfield \w+ of \w+(\.\w+)?|(?<=Register: )type \w+/.exec(line)?.[0] ?? '';
-  const [, lost, field = '', type = ''] = UNSENT.exec(line) ?? [];
-  if (lost !== undefined)
-    return { kind: 'unsent', message: lost, actual: lost, hint: capitalize(field, type), stack, field };
+  const [, field, struct = ''] = UNSENT.exec(line) ?? [];
+  if (field !== undefined) return { kind: 'unsent', message: '', actual: '', hint: '', stack, field, struct };
   const hint = WARNINGS.flatMap(([pattern, advise]) => {
     const match = pattern.exec(line);
     return match === null ? [] : [advise(...match.slice(1))];
@@ -56,6 +55,6 @@ export function describeWarning(line: string): Diagnostic {
   return { kind: 'warning', message, actual: message, hint: hint[0] ?? '', stack };
 }
 
-function capitalize(field: string, type: string): string {
+export function exportAdvice(field: string, type: string): string {
   return `only exported (capitalized) fields are sent and persisted: capitalize the field ${field}${type === '' ? '' : ` of the struct ${type}`}, and check the other fields`;
 }

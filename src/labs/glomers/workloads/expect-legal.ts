@@ -1,6 +1,7 @@
 import type { Verdict } from '../../../checker/verdict.ts';
 import type { Rule } from '../../../contract/contract.ts';
-import { Inconclusive, PropertyViolated } from '../../../testkit/lab-test/failure.ts';
+import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
+import { Inconclusive } from '../../../testkit/lab-test/inconclusive.ts';
 import { type Exchange, seen, shownClash } from '../client.ts';
 
 /** People do not read more requests than this. */
@@ -14,7 +15,8 @@ export function expectLegal(
   about: { level: string } | { key: number },
 ): void {
   if (verdict.outcome === 'ok') return;
-  if (verdict.outcome === 'unknown') throw new Inconclusive('hard-history', property, verdict.reason);
+  if (verdict.outcome === 'unknown')
+    throw new Inconclusive(property, { kind: 'undecided-history', reason: verdict.reason });
   const { culprits, witness } = verdict;
   // A stale read alone proves nothing: the witness has the write that it missed.
   const isAlone = culprits.length === 1 && witness.length <= WITNESS_MAX;

@@ -3,7 +3,8 @@ import { type Access, describeOperation, describeValue, HistoryError, isValue } 
 import type { Level } from '../../../checker/level.ts';
 import { illegal, type Verdict } from '../../../checker/verdict.ts';
 import type { Rule } from '../../../contract/contract.ts';
-import { Inconclusive, PropertyViolated } from '../../../testkit/lab-test/failure.ts';
+import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
+import { Inconclusive } from '../../../testkit/lab-test/inconclusive.ts';
 import { cut } from '../../../testkit/lab-test/observations/queries.ts';
 import { Mistake } from '../../mistake.ts';
 import { answerOf, named } from './expect-model.ts';
@@ -21,10 +22,7 @@ export function expectLevel(transactions: readonly Transaction[], level: Level, 
   const verdict = verdictOn(transactions, level);
   if (verdict.outcome === 'ok') return;
   if (verdict.outcome === 'unknown') {
-    throw new Inconclusive('hard-history', rule, `the checker cannot decide ${level.id}`, {
-      actual: verdict.reason,
-      hint: 'the test repeats a value, or has too many concurrent writes, which only the lab’s author can change',
-    });
+    throw new Inconclusive(rule, { kind: 'undecided-level', level: level.id, reason: verdict.reason });
   }
   const { anomaly, reason, culprits, witness } = verdict;
   const at = (places: readonly number[]) => places.flatMap((place) => transactions[place] ?? []);

@@ -1,11 +1,5 @@
-import { showNumber } from '../../../base/show-number.ts';
-import {
-  type Evidence,
-  evidence,
-  Inconclusive,
-  PropertyViolated,
-  type Sighting,
-} from '../../../testkit/lab-test/failure.ts';
+import { type Evidence, evidence, PropertyViolated, type Sighting } from '../../../testkit/lab-test/failure.ts';
+import { Inconclusive } from '../../../testkit/lab-test/inconclusive.ts';
 import { anomalyIn } from '../../../testkit/lab-test/observations/anomalies.ts';
 import type { NamedCall } from '../../../testkit/lab-test/observations/calls.ts';
 import { cut } from '../../../testkit/lab-test/observations/queries.ts';
@@ -31,10 +25,7 @@ export function expectModel(
   if (outcome === 'ok') return;
   const rule = ruleOf(lab, 'linearizability');
   if (outcome === 'unknown') {
-    throw new Inconclusive('hard-history', rule, `the checker gave up on a history of ${calls.length} operations`, {
-      actual: `it has neither found an order nor ruled all out in ${showNumber(checker.mostSteps)} steps of the lab’s model`,
-      hint: 'the test has too many concurrent writes between its reads, which only the lab’s author can change',
-    });
+    throw new Inconclusive(rule, { kind: 'undecided-model', operations: calls.length, steps: checker.mostSteps });
   }
   const conviction = checker.convict(calls);
   if (conviction === undefined) throw new PropertyViolated(rule, anomalyIn([], 'no-order'));

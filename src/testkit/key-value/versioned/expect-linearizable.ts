@@ -5,7 +5,8 @@ import type { VersionedOperation } from '../../../checker/kv-history.ts';
 import type { Rule } from '../../../contract/contract.ts';
 import { knownOutcome, maybeAfterRetry, oneWriterPerVersion, rightErrors } from '../../../contract/kvsrv.ts';
 import { durableWrites, freshReads, linearizability, wholeValues } from '../../../contract/services.ts';
-import { Inconclusive, PropertyViolated, withCauses } from '../../lab-test/failure.ts';
+import { PropertyViolated, withCauses } from '../../lab-test/failure.ts';
+import { Inconclusive } from '../../lab-test/inconclusive.ts';
 import { anomalyIn } from '../../lab-test/observations/anomalies.ts';
 import type { AnomalyName } from '../../lab-test/observations/history-anomalies.ts';
 import { type NearMiss, remark } from '../../lab-test/remarks.ts';
@@ -52,7 +53,8 @@ const STALE_GET = 'a server answers from outdated state, such as a former leader
 export function expectVersionsLinearizable(operations: readonly VersionedOperation[], asReturned = operations): void {
   const verdict = checkLinearizable(versionedKvModel, operations);
   if (verdict.outcome === 'ok') return;
-  if (verdict.outcome === 'unknown') throw new Inconclusive('hard-history', linearizability, verdict.reason);
+  if (verdict.outcome === 'unknown')
+    throw new Inconclusive(linearizability, { kind: 'undecided-history', reason: verdict.reason });
   const anomaly = explain(operations, verdict);
   const property = RULES[anomaly];
   const culprits = verdict.culprits.map((place) => known(operations[place], `operation ${place}`));

@@ -1,6 +1,6 @@
 // Crashes and limits. The simulator or the operating system reports them, and no check, so there is nothing to verify.
 
-import { showNumber, showTimes } from '../../../base/show-number.ts';
+import { showNumber } from '../../../base/show-number.ts';
 import { type Valued, wordsIn } from '../../../base/wording-table.ts';
 import type { Activity } from '../../../harness/activity.ts';
 import { EVENT } from '../../../harness/nodes/protocol.ts';
@@ -95,13 +95,6 @@ const ENDINGS = {
     expected: `at most ${describeBudget(limit)}`,
     actual: `after ${showNumber(nowMs, 0)} ms, the run had used ${showNumber(events)} events and ${megabytes(bytes)}`,
     usualCauses: 'the same work is done again and again; each reply leads to further requests',
-  }),
-
-  'only-repeats': (seen: { from: NodeName; to: NodeName; rpc: string; count: number; reply: string }) => ({
-    message: 'the run only repeats itself, so labs stopped it without a verdict',
-    expected: 'progress',
-    actual: `${seen.from} has sent ${seen.rpc} to ${seen.to} ${showTimes(seen.count)}, and got ${seen.reply}`,
-    hint: 'why does the same exchange happen again? To let the run go on as it does in grading, add --seeds 1',
   }),
 
   'endless-step': ({ cpuMs, activity }: { cpuMs: number; activity?: Activity | undefined }) => ({
