@@ -5,7 +5,7 @@ import type { FullExplanation } from '../../failures/explain/explain-run.ts';
 import { keyRows, wordsOf } from '../../failures/explain/key-rows.ts';
 import { decisionIn } from '../../failures/own-code/decision.ts';
 import { GUESSES_MAX, isSameLine, type Line } from '../../failures/slice/suspect.ts';
-import type { HistoryRow } from '../../failures/trail/history.ts';
+import type { HistoryRow, Topic } from '../../failures/trail/history.ts';
 import { markedSteps } from '../../report/log/run-log.ts';
 import { certaintyWords } from '../../testkit/lab-test/certainty.ts';
 import { isFirstBoot, type RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
@@ -35,8 +35,9 @@ interface TimedRow extends Omit<Paragraph, 'head'> {
   /** The statement that has made the change. */
   quote?: string | undefined;
   quoteRank?: Rank;
-  /** Of a row of the history that writes a variable: its words alone. */
-  change?: string | undefined;
+  /** Of a row of the history that has a line: that row. */
+  change?: HistoryRow | undefined;
+  topic?: Topic | undefined;
 }
 
 interface EventOptions {
@@ -44,6 +45,7 @@ interface EventOptions {
   /** The lines that the screen quotes elsewhere. */
   quoted: readonly Line[];
   isWhole: boolean;
+  /** The last moments of the explanation, in the same order, with their lines quoted. */
   moments: readonly LastMoment[];
   /** Without a proved place, the last moments get their rows before any guess. */
   hasPlace: boolean;
@@ -59,15 +61,15 @@ export function eventsOf(
   options: EventOptions,
 ): { title: string; rows: Paragraph[] } & Pick<Paragraph, 'refersTo'> {
   const steps = stepsOf(full, options.name).filter(({ rank }) => options.isWhole || rank !== 'rest');
-  const isTold = ({ event, place, text }: HistoryRow) => {
+  const isTold = ({ event, place, topic }: HistoryRow) => {
     const marked = steps.find(({ moment, mark }) => mark && moment === event);
     const isQuoted = options.quoted.some((each) => isSameLine(each, place));
-    return marked !== undefined && (place === undefined || (isQuoted && marked.text.startsWith(text)));
+    return marked !== undefined && (place === undefined || (isQuoted && topic !== undefined && marked.topic === topic));
   };
   const changes = changesOf(full, full.history?.rows.filter((row) => !isTold(row)) ?? [], options);
-  // A step and a change that begin with the same words are one row.
-  const others = changes.filter(({ moment, text, quote, rank }) => {
-    const same = steps.find((each) => each.moment === moment && each.text.startsWith(text));
+  // A step and a change with the same topic are one row.
+  const others = changes.filter(({ moment, topic, quote, rank }) => {
+    const same = topic && steps.find((each) => each.moment === moment && each.topic === topic);
     if (same) Object.assign(same, { quote, quoteRank: rank });
     return same === undefined;
   });
@@ -106,13 +108,13 @@ function withMoments(rows: readonly TimedRow[], full: FullExplanation, options: 
   // A handout's test has a row for each single fault.
   const isJoined = ({ who, atMs }: TimedRow) => who === '' && faultTimes.includes(Math.round(atMs));
   const all = rows.filter((row) => !(explanation.run.record.original && isJoined(row)));
-  for (const each of options.moments) {
+  for (const [at, each] of options.moments.entries()) {
     const { event, atMs, who, text, lines } = each;
     const rank = rankOfMoment(each, full, options.hasPlace);
     const quotes = lines.map((line) => shownLine(quoteOf(line, options.name)));
     const quote = quotes.slice(0, options.isWhole ? undefined : FRAMES_MAX).join('\n') || undefined;
     const moment = explanation.momentNear(each);
-    const change = history?.rows.find((row) => row.event === event && row.place && text.includes(row.text))?.text;
+    const change = history && full.lastMoments[at]?.write;
     const told = all.find((row) => row.moment === moment && row.who === who && row.change === change);
     if (told === undefined)
       all.push({ moment, event, atMs, who, text, quote, rank, paint: who ? undefined : 'yellow' });
@@ -161,6 +163,7 @@ function stepsOf(full: FullExplanation, name: NameLine): TimedRow[] {
       event: row.kind === 'step' ? moment : undefined,
       atMs,
       who: words.who,
+      topic: words.topic,
       text: `${shownLine(words.text, TEXT_CHARS_MAX)}${crashes ? '; the crash follows' : ''}${named}`,
     };
     if (mark) {
@@ -204,7 +207,9 @@ function changesOf(full: FullExplanation, rows: readonly HistoryRow[], { name, q
       event,
       atMs: run.step(event)?.atMs ?? 0,
       who: run.name(nodes[0]!),
-      change: place && row.text,
+      change: place && row,
+      // A row that names further nodes or its place says more than its step's own.
+      topic: nodes.length === 1 && (place === undefined || isQuoted) ? row.topic : undefined,
       text: `${shownLine(row.text, TEXT_CHARS_MAX)}${laterNodes(run, nodes)}${place && !isQuoted ? `  [${name(place)}]` : ''}`,
       quote: place && isQuoted ? `${name(place)}: ${shownLine(code?.textOf(place) ?? '')}` : undefined,
       rank: position >= 0 && position < GUESSES_MAX ? 'proof' : isTelling ? 'line' : usual,

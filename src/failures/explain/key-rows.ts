@@ -1,13 +1,16 @@
+import { FILE_ACTIONS } from '../../testkit/lab-test/actions/jobs.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { describeStep } from '../record/describe-step.ts';
 import { faultLines } from '../record/fault-lines.ts';
+import type { Topic } from '../trail/history.ts';
 import type { ExplainedEvents, FaultRow, StepRow } from './explained-events.ts';
 
 /** At most this many steps outline a run that has no key event, and this many of the student's own markers are told. */
 const ROWS_MAX = 12;
 
 type KeyRow = StepRow | FaultRow;
+type Clause = { text: string; topic?: Topic | undefined };
 
 /** The steps and faults of an explanation, and the last steps that the student has marked, in the order of time. */
 export function keyRows(explanation: ExplainedEvents): KeyRow[] {
@@ -23,13 +26,22 @@ function notesOf({ prints = [] }: RecordedStep): string[] {
 }
 
 /** The words for a row: for a key event those of its checker. */
-export function wordsOf({ run, keyEvents, followed }: ExplainedEvents, row: KeyRow): { who: string; text: string } {
+export function wordsOf(explanation: ExplainedEvents, row: KeyRow): Clause & { who: string } {
+  const { run } = explanation;
   if (row.kind === 'fault') return { who: '', text: faultsText(run, row.faults) };
-  const who = run.name(row.step.node);
-  const touch = followed?.touches.find(({ event }) => event === row.moment);
-  const text = keyEvents[row.keyEvent ?? -1]?.clause ?? touch?.text ?? describeStep(run, row.step).text;
+  const { text, topic } = clauseOf(explanation, row);
   const notes = notesOf(row.step).map((note) => ` “${note}”`);
-  return { who, text: `${text}${notes.join('')}` };
+  return { who: run.name(row.step.node), text: `${text}${notes.join('')}`, topic };
+}
+
+function clauseOf({ run, keyEvents, followed }: ExplainedEvents, { keyEvent = -1, moment, step }: StepRow): Clause {
+  const { clause, action } = keyEvents[keyEvent] ?? {};
+  if (clause !== undefined)
+    return { text: clause, topic: action && FILE_ACTIONS.has(action.kind) ? 'file' : undefined };
+  const touch = followed?.touches.find(({ event }) => event === moment);
+  if (touch?.text !== undefined) return { text: touch.text, topic: touch.topic };
+  const { text, isApply } = describeStep(run, step);
+  return { text, topic: isApply ? 'apply' : undefined };
 }
 
 const FAULTS_SHOWN = 3;

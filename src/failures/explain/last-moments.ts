@@ -17,7 +17,8 @@ import { type LinesIn, PATIENCE_MS, type Wait } from '../waits/wait.ts';
 import type { Explanation } from './explanation.ts';
 import { faultsText } from './key-rows.ts';
 
-export type Moment = LastMoment<Line>;
+/** `write` is the row of the history that the moment tells. */
+export type Moment = LastMoment<Line> & { write?: HistoryRow };
 type Found = { waits: readonly Wait[]; history: History | undefined; linesIn: LinesIn };
 
 /** Enough for a server's crash, its restart and its return to the network. */
@@ -44,7 +45,7 @@ export function lastMomentsOf(explanation: Explanation, failure: RunFailure, fou
     moments.push(isDelayed(run, message, node) ? ofLateReply(run, message) : ofReply(run, message, step));
   if (step && write?.place) {
     const text = `${write.hasVerb ? '' : 'writes '}${write.text}${savingOf(run, write, until)}`;
-    moments.push(at(run, write.event, text, [write.place]));
+    moments.push({ ...at(run, write.event, text, [write.place]), write });
   }
   if (step && original) moments.push(at(run, step.event, describeStep(run, step).text, linesIn(step.stack)));
   return moments.sort((a, b) => a.atMs - b.atMs);

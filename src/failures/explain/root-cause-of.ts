@@ -85,7 +85,7 @@ function causeInCode(
   const seen = stall.flatMap(({ lines }) => lines.map(({ role: _, ...line }) => line));
   const suspects = (full?.suspects ?? []).slice(0, stall.length > 0 ? LINES_MAX : undefined);
   const unproved = [...inFolder(besideStall(suspects, full?.stall)), ...seen];
-  const lastMoments = (full?.lastMoments ?? []).map((each) => ({
+  const lastMoments = (full?.lastMoments ?? []).map(({ write: _, ...each }) => ({
     ...each,
     text: shownLine(each.text, FACT_CHARS_MAX),
     lines: inFolder(each.lines),

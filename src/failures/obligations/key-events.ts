@@ -4,7 +4,7 @@ import { placesIn } from '../../submission/stack-map.ts';
 import { type Action, recorded, toldOf } from '../../testkit/lab-test/actions/action.ts';
 import { describeHold } from '../../testkit/lab-test/describe-hold.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
-import { hasOwnPlace } from '../../testkit/lab-test/test-run.ts';
+import { hasOwnPlace, isUnmetMinimum } from '../../testkit/lab-test/test-run.ts';
 import { hasVariables } from '../record/completeness.ts';
 import { describeStep, field } from '../record/describe-step.ts';
 import { fileOperationsOf } from '../record/file-operations.ts';
@@ -119,7 +119,7 @@ function withMistake(facts: Facts, trail: Trail | undefined): Diagnosed {
   const ofRaft = (each: KeyEvent): KeyEvent => (each.rule ? { ...each, isOfRaft: true } : each);
   if (inRaft?.length) return { keyEvents: merged(ending, inRaft.map(ofRaft)) };
   // The step at which a test has found that too little happened is no nearer to a cause than any other.
-  if (failure.kind === 'vacuous') return { keyEvents: [] };
+  if (isUnmetMinimum(failure)) return { keyEvents: [] };
   const shown = (named.length > 0 ? named : lastStep(run, failure, trail)).map((each) =>
     focusEvidence(run, failure, each),
   );

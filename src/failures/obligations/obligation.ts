@@ -9,6 +9,7 @@ import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-recor
 import type { FailureValues } from '../../testkit/lab-test/test-run.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import type { Focus } from '../slice/focus.ts';
+import type { Topic } from '../trail/history.ts';
 import { PROVABLE, type RuleName } from './rules.ts';
 
 /** A step that is shown as proof of a failure. */
@@ -36,6 +37,7 @@ export interface Touch {
   event: number;
   /** The words for the step, if they differ from its usual ones. */
   text?: string;
+  topic?: Topic;
 }
 
 /** The part of a failure that its explanation needs. */

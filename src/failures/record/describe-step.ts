@@ -23,6 +23,8 @@ export interface StepWords {
   isRefusal: boolean;
   /** Did nothing change, as with a heartbeat? */
   isRoutine: boolean;
+  /** True if the text is about a single entry that the step applies. */
+  isApply?: boolean;
 }
 
 const wordsIn = oncePerRun((run) => remembered((step: RecordedStep) => describe(run, step)));
@@ -41,7 +43,8 @@ function describe(run: RecordedRun, step: RecordedStep): StepWords {
   const shown = isFirstBoot(step) ? undefined : stateChangesOf(run).get(step);
   const more = [...(shown ? [describeStateChange(shown)] : []), ...changes(run, step)];
   if (more.length === 0) return { text, label, isRefusal, isRoutine: isRoutine && step.prints === undefined };
-  return { text: [...(isRoutine ? [] : [text]), ...more].join('; '), label, isRefusal, isRoutine: false };
+  const isApply = isRoutine && !shown && step.role === undefined && step.applies?.length === 1;
+  return { text: [...(isRoutine ? [] : [text]), ...more].join('; '), label, isRefusal, isRoutine: false, isApply };
 }
 
 type Reaction = Pick<StepWords, 'text'> & Partial<StepWords>;

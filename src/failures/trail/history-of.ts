@@ -95,7 +95,14 @@ function ofIndex(known: Known): History | undefined {
   const applies = run.record.steps.flatMap(({ event, node, applies = [] }) =>
     applies
       .filter((each) => each.index === index && isOwn(node))
-      .map(({ command }) => ({ event, nodes: [node], text: `applies ${showCommand(run.value(command))}` })),
+      .map(
+        ({ command }): HistoryRow => ({
+          event,
+          nodes: [node],
+          text: `applies ${showCommand(run.value(command))}`,
+          topic: 'apply',
+        }),
+      ),
   );
   const changes = changesOfIndex(run, code, index).filter(({ step }) => isOwn(step.node));
   return ofChanges(known, `index ${index}`, changes, applies);
@@ -178,13 +185,18 @@ function ofFile(known: Known): History | undefined {
   const names = new Set(all.flatMap(({ name, target }) => (target === subject ? [name, target] : [])));
   const rows = all
     .filter(({ name }) => names.has(name))
-    .map((each) => ({
-      event: each.event,
-      nodes: [each.node],
-      text: each.operation === 'write' && each.destroys ? `overwrites ${each.name}` : showFileOperation(each),
-      place: lineOf(known, each),
-      isLoss: isLoss(each),
-    }));
+    .map(
+      (each): HistoryRow => ({
+        event: each.event,
+        nodes: [each.node],
+        // No step's own row says that a write has replaced something.
+        ...(each.operation === 'write' && each.destroys
+          ? { text: `overwrites ${each.name}` }
+          : { text: showFileOperation(each), topic: 'file' }),
+        place: lineOf(known, each),
+        isLoss: isLoss(each),
+      }),
+    );
   return { subject, rows };
 }
 

@@ -10,12 +10,16 @@ export interface History {
   variable?: string | undefined;
 }
 
+/** A part of a step that both a history and the step's own row may tell: its one applied entry, its file operation, or its request. */
+export type Topic = 'apply' | 'file' | 'request';
+
 export interface HistoryRow {
   event: number;
   /** The node of the event, and those that have made the same change after it. */
   nodes: readonly number[];
   /** A clause without its subject, which is the node. */
   text: string;
+  topic?: Topic | undefined;
   /** True if the text of a change has more than the variable and its values. */
   hasVerb?: boolean;
   /** The line that has made the change. */

@@ -221,12 +221,13 @@ function fatesOf(run: RecordedRun, requests: readonly Request[]): Required<Touch
   const touches = [...alike.values()].map((same) => {
     const { event, text } = fateOf(run, known(same.at(-1), 'request'));
     const since = showNumber(run.step(same[0]!.sent)?.atMs ?? 0);
-    return { event, text: same.length === 1 ? text : `${text} (${showNumber(same.length)} times since ${since} ms)` };
+    const times = same.length === 1 ? '' : ` (${showNumber(same.length)} times since ${since} ms)`;
+    return { event, text: text + times, topic: 'request' as const };
   });
   return touches.sort((a, b) => a.event - b.event);
 }
 
-function fateOf(run: RecordedRun, request: Request): Required<Touch> {
+function fateOf(run: RecordedRun, request: Request): { event: number; text: string } {
   const { from, to, sent, arrived, replied, value, lost, isCopy } = request;
   const what = showRequest(run, request);
   if (arrived === undefined) {

@@ -14,6 +14,9 @@ import { lastEventOf, lastFault, type Series, timeOf, type Wait } from './wait.t
 const OTHERS_MAX = 2;
 const END = Number.POSITIVE_INFINITY;
 
+type Fault = NonNullable<RunFailure['faultsInForce']>[number];
+const NO_FAULT: Fault = { text: 'none in force', nodes: [] };
+
 /**
  * The waits of a service as its waiting client sees them: its last RPCs with the servers that have answered, the faults in force,
  * and the state of the server whose answer keeps it waiting. Undefined unless a client's call hangs.
@@ -43,10 +46,8 @@ export function hangTableOf(
   const answering = first === undefined || first.end === 'lost' ? [] : [first.last.to];
   const ofRaft = waits.filter(({ isOfRaft }) => isOfRaft);
   const others = [...(ofRaft.length > 0 ? ofRaft : serverWaits(run).slice(0, 1)), ...waits.filter(isLeftOver)];
-  const names = [step.node, ...series.map(({ last }) => last.to)].map((node) => run.name(node));
-  const isNear = (clause: string) => Number(names.some((name) => clause.includes(name)));
-  const clauses = failure.faultsInForce ?? (run.record.original ? absentServers(run) : ['none in force']);
-  const faults = clauses.toSorted((a, b) => isNear(b) - isNear(a)).join('; ');
+  const inForce = failure.faultsInForce ?? (run.record.original ? absentServers(run) : [NO_FAULT]);
+  const faults = describeFaults(inForce, [step.node, ...series.map(({ last }) => last.to)]);
   const rows = [
     ...series.map(ofSeries),
     ...(faults === '' ? [] : [{ event: lastFault(run) || step.event, who: 'faults', text: faults }]),
@@ -60,6 +61,15 @@ export function hangTableOf(
   const title = `${run.name(step.node)}’s ${call} of ${timeOf(run, step.event)}, still waiting at ${timeOf(run, END)}`;
   const isNamed = failure.evidence.some(({ node, client }) => (client ?? node) === step.node);
   return { title, rows, showsFailure: isNamed };
+}
+
+/** The faults that concern the waiting client or its servers come first. */
+export function describeFaults(faults: readonly Fault[], near: readonly number[]): string {
+  const isNear = ({ nodes }: Fault) => Number(nodes.some((node) => near.includes(node)));
+  return faults
+    .toSorted((a, b) => isNear(b) - isNear(a))
+    .map(({ text }) => text)
+    .join('; ');
 }
 
 /** A leader that sits on an entry of an earlier term. */
@@ -80,12 +90,12 @@ function statusOf(run: RecordedRun, node: number): string {
 }
 
 /** The record of a course's test has its crashes and partitions, but not the state of its network. */
-function absentServers(run: RecordedRun): string[] {
+function absentServers(run: RecordedRun): Fault[] {
   return serverGroupsOf(run)
     .flat()
     .flatMap((node) => {
       const { isUp, isCutOff } = run.statusAt(node, END);
-      return isUp && !isCutOff ? [] : `${run.name(node)} is ${isUp ? 'cut off' : 'down'}`;
+      return isUp && !isCutOff ? [] : { text: `${run.name(node)} is ${isUp ? 'cut off' : 'down'}`, nodes: [node] };
     });
 }
 

@@ -32,6 +32,8 @@ export interface Obstacle {
   kind: ObstacleKind;
   /** A clause: `messages from clerk 0 to server 1 are lost`. */
   text: string;
+  /** The nodes that the clause names. */
+  nodes: readonly SimNode[];
   repairs: readonly AnyFault[];
   /** Present if the faults are within this group. */
   group?: Replicas;
@@ -43,15 +45,15 @@ export function obstaclesIn(world: World): Obstacle[] {
   const obstacles = [...[...world.groups].flatMap((group) => inGroup(world, group) ?? []), ...onLinks(world)];
   if (!network.isReliable || network.isReorderingReplies) {
     const repair = { kind: 'network-mode', isReliable: true, isReorderingReplies: false } as const;
-    obstacles.push({ kind: 'unreliableNetwork', text: 'the network is unreliable', repairs: [repair] });
+    obstacles.push({ kind: 'unreliableNetwork', text: 'the network is unreliable', nodes: [], repairs: [repair] });
   }
   if (network.interceptor.isActive) {
     const text = 'some messages are dropped or delayed';
-    obstacles.push({ kind: 'interceptedMessages', text, repairs: [{ kind: 'release' }] });
+    obstacles.push({ kind: 'interceptedMessages', text, nodes: [], repairs: [{ kind: 'release' }] });
   }
-  for (const { id, spec } of nodes.filter(isPaused)) {
-    const repair = { kind: 'pause', node: id, isPaused: false } as const;
-    obstacles.push({ kind: 'pause', text: `${spec.name} is paused`, repairs: [repair] });
+  for (const node of nodes.filter(isPaused)) {
+    const repair = { kind: 'pause', node: node.id, isPaused: false } as const;
+    obstacles.push({ kind: 'pause', text: `${node.spec.name} is paused`, nodes: [node], repairs: [repair] });
   }
   return obstacles;
 }
@@ -82,16 +84,18 @@ function inGroup(world: World, group: Replicas): Obstacle | undefined {
     ...down.map(({ id }) => ({ kind: 'restart', node: id }) as const),
   ];
   const majority = majorityOf(world, servers);
-  if (majority.length === 0)
-    return { kind: 'outage', text: `no majority of ${namesOf(servers)} is running and connected`, repairs, group };
+  if (majority.length === 0) {
+    const text = `no majority of ${namesOf(servers)} is running and connected`;
+    return { kind: 'outage', text, nodes: servers, repairs, group };
+  }
   if (running.some((from) => running.some((to) => isPartial(world, from, to, running)))) {
     const text = `some links between ${namesOf(running)} are cut, at least in one direction`;
-    return { kind: 'partialPartition', text, repairs, group };
+    return { kind: 'partialPartition', text, nodes: running, repairs, group };
   }
   const away = servers.filter((server) => !majority.includes(server));
   const isStale = away.some((server) => server.isAlive && mayHoldUpCaller(world, server, majority, servers));
   const text = `${namesOf(away)} ${away.length === 1 ? 'is' : 'are'} down or cut off from the majority`;
-  return { kind: isStale ? 'staleServer' : 'minority', text, repairs, group };
+  return { kind: isStale ? 'staleServer' : 'minority', text, nodes: away, repairs, group };
 }
 
 function isPartial(world: World, from: SimNode, to: SimNode, running: readonly SimNode[]): boolean {
@@ -150,6 +154,7 @@ function onLinks(world: World): Obstacle[] {
     {
       kind: 'cutLink',
       text: `${ways(cut)} are lost`,
+      nodes: [...new Set(cut.flat())],
       repairs: cut.flatMap(([from, to]): AnyFault[] => [
         { kind: 'reconnect', node: from.id, to: [to.id] },
         { kind: 'cut', from: [from.id], to: [to.id], isCut: false },
@@ -158,6 +163,7 @@ function onLinks(world: World): Obstacle[] {
     {
       kind: 'poorLink',
       text: `${ways(poor)} are ${harms.join(' or ')}`,
+      nodes: [...new Set(poor.flat())],
       repairs: poor.map(([from, to]) => ({
         kind: 'link-quality',
         from: [from.id],

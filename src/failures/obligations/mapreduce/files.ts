@@ -1,5 +1,5 @@
 import { placesIn } from '../../../submission/stack-map.ts';
-import { type Action, recorded } from '../../../testkit/lab-test/actions/action.ts';
+import type { Action } from '../../../testkit/lab-test/actions/action.ts';
 import { isOutputName } from '../../../testkit/lab-test/observations/output-files.ts';
 import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { TextId } from '../../../testkit/lab-test/observed-run/run-record.ts';
@@ -20,7 +20,12 @@ export const onlyOutputLooksLikeOutput: Obligation<Trail> = ({ run, failure: { s
     all.find(({ target }) => target === subject) ??
     all.find((each) => isRenamed && each.name.startsWith('mr-out') && isLeft(each));
   if (made === undefined) return undefined;
-  const found = mistake(run, made.event, recorded(showFileOperation(made)), 'mapreduce.clean-output');
+  const found = mistake(
+    run,
+    made.event,
+    { kind: 'uses-file', operation: showFileOperation(made) },
+    'mapreduce.clean-output',
+  );
   return [{ ...found, effect: made.operation === 'write' ? 'create' : 'rename' }];
 };
 
@@ -99,7 +104,9 @@ function spoilerOf(run: RecordedRun, use: FileOperation): KeyEvent[] | undefined
   const [end = use] = use.isChange || use.isMissing ? [] : stepsOf(run, use.node, use.event);
   const before = changes.filter(({ event }) => event < end.event);
   const last = before.at(-1);
-  const uses = use.isChange ? [] : [consequence(run, use.event, recorded(showFileOperation(use)))];
+  const uses = use.isChange
+    ? []
+    : [consequence(run, use.event, { kind: 'uses-file', operation: showFileOperation(use) })];
   const opens = (write: FileOperation, what: Action) => [
     { ...mistake(run, write.event, what, 'mapreduce.atomic-output'), effect: 'create' as const },
     ...uses,

@@ -1,5 +1,4 @@
 import type { FaultRow, FoldRow, Row, StepRow } from '../../../failures/explain/explained-events.ts';
-import type { KeyEvent } from '../../../failures/obligations/obligation.ts';
 import { describeStep } from '../../../failures/record/describe-step.ts';
 import { Arrows } from './arrows.tsx';
 import { FaultMarks, faultWords } from './fault-marks.tsx';
@@ -121,8 +120,7 @@ function Step({ page, row, top, height, geometry }: Props<StepRow>) {
       </svg>
       <span class="text">
         <span class="what one-line">
-          <b>{name}</b> {noted ? <samp>{noted}</samp> : null}{' '}
-          {keyEvent === undefined ? text : withoutName(keyEvent, name)}
+          <b>{name}</b> {noted ? <samp>{noted}</samp> : null} {keyEvent?.clause ?? text}
         </span>
       </span>
       {step.prints === undefined ? null : (
@@ -163,10 +161,6 @@ function Values({ page: { run, folded }, step, valueAt, geometry }: ValuesProps)
       </text>
     ),
   );
-}
-
-function withoutName({ text }: KeyEvent, name: string): string {
-  return text.startsWith(`${name} `) ? text.slice(name.length + 1) : text;
 }
 
 function shownTime(time: string, { isNarrow }: Geometry): string {

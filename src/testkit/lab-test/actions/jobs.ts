@@ -30,6 +30,7 @@ export const JOB_ACTIONS = {
     declared: Declaration | undefined;
   }) =>
     `calls ${method}, and gets the error ${error}${declared ? `; ${declared.file}:${declared.line} declares ${declared.name}(${declared.params.join(', ')})` : ''}`,
+  'uses-file': ({ operation }: { operation: string }) => operation,
   'writes-in-place': ({ file }: { file: string }) => `writes ${file} in place`,
   'replaces-file-of-worker': ({ file, worker, reply }: { file: string; worker: NodeName; reply: string }) =>
     `replaces ${file}, which ${worker} has written after the reply ${reply}`,
@@ -80,3 +81,15 @@ export const JOB_ACTIONS = {
   'writes-unfinished-file': ({ file }: { file: string }) => `writes the unfinished ${file}`,
   'crashes-beside-unfinished-file': ({ file }: { file: string }) => `is about to crash, while ${file} is unfinished`,
 };
+
+/** The actions that tell their step's file operation, so that a file's history need not repeat it. */
+export const FILE_ACTIONS: ReadonlySet<string> = new Set<keyof typeof JOB_ACTIONS>([
+  'uses-file',
+  'writes-in-place',
+  'writes-while-read',
+  'appends-to-earlier-attempt',
+  'removes-needed-file',
+  'reads-file-of-other-task',
+  'reads-file-twice',
+  'reads-task-twice',
+]);

@@ -10,7 +10,7 @@ export const SPECIFICATIONS = {
     words: ({ level, anomaly, reason, witness }) => ({
       message: `the clerks’ results violate ${level} (${anomaly})`,
       expected: '',
-      actual: [reason, ...(witness.length > 1 ? ['witness, with times in ms:', ...witness] : [])].join('\n'),
+      actual: [reason, ...witnessLines(witness)].join('\n'),
     }),
     holdsIn: ({ last }, run) => last === undefined || returnsOf(last, run).length > 0,
   }),
@@ -30,3 +30,8 @@ export const SPECIFICATIONS = {
       [seen, other].every((read) => returnsOf(read, run).length > 0),
   }),
 };
+
+/** A single operation is in the checker's reason already. */
+export function witnessLines(witness: readonly string[]): string[] {
+  return witness.length > 1 ? ['witness, with times in ms:', ...witness] : [];
+}
