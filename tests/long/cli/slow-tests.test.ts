@@ -4,8 +4,8 @@ import { labs } from '../../cli/in-process.ts';
 import { HAS_TERMINAL, inTerminal } from '../../cli/in-terminal.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
-import { IN_TYPESCRIPT } from '../failures/corpus/bugs.ts';
 import { planted } from '../failures/explain-bug.ts';
+import { IN_TYPESCRIPT } from '../selfcheck/planted-bugs/bugs.ts';
 
 /** Presses Ctrl-C once the spinner names the test, and returns the last screen as one line. */
 async function interrupted(id: string, options: string, cwd: string): Promise<string> {

@@ -5,11 +5,13 @@ import { packagePath } from '../../../src/base/package-path.ts';
 import { findRun } from '../../../src/cli/find-run.ts';
 import { TestRunner } from '../../../src/execution/test-runner.ts';
 import { explainRun } from '../../../src/failures/explain/explain-run.ts';
-import { recordFor } from '../../../src/failures/explain/record-for.ts';
-import { openWorkspace } from '../../../src/plan/workspace.ts';
+import { type Failed, recordFor } from '../../../src/failures/explain/record-for.ts';
+import { openWorkspace, type Workspace } from '../../../src/plan/workspace.ts';
 import { loadCode } from '../../../src/round/load-code.ts';
+import type { LoadedSubmission } from '../../../src/submission/loaded-submission.ts';
 import { type SourcePatch, writePatched } from '../../../src/submission/source-patch.ts';
 import { shownFailure } from '../../../src/testkit/lab-test/test-run.ts';
+import type { PlannedRun } from '../../../src/verdict/run-result.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { inStyle } from '../../go/in-style.ts';
@@ -21,6 +23,15 @@ export interface BuggySolution {
   solution: Solution;
   test: string;
   patches: readonly SourcePatch[];
+  /** By default, a year that has the test. */
+  course?: string;
+}
+
+export interface Build {
+  workspace: Workspace;
+  submission: LoadedSubmission;
+  runner: TestRunner;
+  plannedRuns: PlannedRun[];
 }
 
 /** A test that a bug fails only now and then gets so many seeds. */
@@ -59,16 +70,21 @@ function originalOf(solution: Solution): string {
   return known(originals.get(solution), 'solution');
 }
 
-export function courseOf({ solution, test }: Omit<BuggySolution, 'patches'>): string {
+export function courseOf({ solution, test, course }: Omit<BuggySolution, 'patches'>): string {
+  if (course !== undefined) return course;
   const isOld = solution === 'go' || (solution === 'typescript' && !/^(kvraft1|shardkv1|rsm|kvsrv)\//.test(test));
   return test.startsWith('kvappend') ? '2024' : isOld ? '2022' : '2026';
 }
 
-/** The explanation of the first seed with which a test fails; undefined if there is none, or its run has no statements. */
-export async function explanationIn(folder: string, { solution, test }: BuggySolution) {
-  const options = { submission: folder, course: courseOf({ solution, test }) };
+/** Builds the code in a folder, and lends it to `use` with the runs of its bug's test. */
+export async function withBuild<Result>(
+  folder: string,
+  bug: Omit<BuggySolution, 'patches'>,
+  use: (build: Build) => Promise<Result>,
+): Promise<Result> {
+  const options = { submission: folder, course: courseOf(bug) };
   const workspace = openWorkspace(options);
-  const tokens = Array.from({ length: SEEDS }, (_, seed) => `${test}@${seed + 1}`);
+  const tokens = Array.from({ length: SEEDS }, (_, seed) => `${bug.test}@${seed + 1}`);
   const plannedRuns = tokens.map((token) => findRun(workspace.config.course, token));
   const submission = await loadCode(plannedRuns, { ...options, looks: true }, workspace);
   const runner = new TestRunner({
@@ -78,17 +94,30 @@ export async function explanationIn(folder: string, { solution, test }: BuggySol
     workers: sharedWorkers,
   });
   try {
-    for (const plannedRun of plannedRuns) {
-      const { run } = await runner.judge(plannedRun);
-      const failure = shownFailure(run);
-      if (failure === null) continue;
-      const sources = { submission, map: submission.sourceMap(plannedRun.test.entry.name) };
-      const record = (await recordFor({ plannedRun, run, failure }, runner, { depth: 'steps' }))?.observations.record;
-      const full = record?.code && explainRun(record, failure, sources);
-      return full && { ...full, failure, folder: submission.folder, plannedRun, run, workspace };
-    }
-    return undefined;
+    return await use({ workspace, submission, runner, plannedRuns });
   } finally {
     runner.close();
   }
+}
+
+/** Records a failed run as `labs test` does. The explanation is undefined if the record has no statements. */
+export async function explainFailed(failed: Failed, { workspace, submission, runner }: Build) {
+  const { plannedRun, run, failure } = failed;
+  const sources = { submission, map: submission.sourceMap(plannedRun.test.entry.name) };
+  const recorded = await recordFor(failed, runner, { depth: 'steps' });
+  const record = recorded?.observations.record;
+  const full = record?.code && explainRun(record, failure, sources);
+  return { recorded, full: full && { ...full, failure, folder: submission.folder, plannedRun, run, workspace } };
+}
+
+/** The explanation of the first seed with which a test fails; undefined if there is none, or its run has no statements. */
+export function explanationIn(folder: string, bug: BuggySolution) {
+  return withBuild(folder, bug, async (build) => {
+    for (const plannedRun of build.plannedRuns) {
+      const { run } = await build.runner.judge(plannedRun);
+      const failure = shownFailure(run);
+      if (failure !== null) return (await explainFailed({ plannedRun, run, failure }, build)).full;
+    }
+    return undefined;
+  });
 }

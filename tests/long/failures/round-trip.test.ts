@@ -7,7 +7,7 @@ import { labs } from '../../cli/in-process.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { useOwnCache } from '../../own-cache.ts';
 import { checkProperty } from '../../property.ts';
-import { IN_GO, IN_TYPESCRIPT } from './corpus/bugs.ts';
+import { IN_GO, IN_TYPESCRIPT } from '../selfcheck/planted-bugs/bugs.ts';
 import { type BuggySolution, courseOf, planted } from './explain-bug.ts';
 
 useOwnCache();

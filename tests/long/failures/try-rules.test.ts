@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
-import { sharedStyle } from '../../go/in-style.ts';
 import { buggyReference, votesTwice } from '../../scenario/search/buggy.ts';
 import { expectNobodyAccused, tryRules } from './try-rules.ts';
 
@@ -22,10 +21,6 @@ test('a leader is not said to lack votes if the requests for them cannot be read
   };
   await expectNobodyAccused([buggyReference(traced), '2A/re-election']);
 });
-
-test.skipIf(!hasGo())('a leader is not said to lack votes if its event loop was held while it asked for them', () =>
-  expectNobodyAccused([sharedStyle('event-loop'), '4A']),
-);
 
 test('a broken rule is found in a run that passes', async () => {
   const { stdout, status } = await tryRules(buggyReference(votesTwice), '2A/re-election');

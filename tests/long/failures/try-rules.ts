@@ -10,13 +10,7 @@ export function tryRules(...args: string[]) {
   );
 }
 
-const NOBODY_ACCUSED = /^([1-9]\d*) of (\d+) runs pass; 0 of them are accused or stopped\n$/;
-
-/** Every run must pass, except one run of each test in `tooSlow`, which must fail for its speed. */
-export async function expectNobodyAccused(args: string[], tooSlow: string[] = []) {
+export async function expectNobodyAccused(args: string[]) {
   const { stdout, stderr } = await tryRules(...args);
-  expect(stdout, stdout + stderr).toMatch(NOBODY_ACCUSED);
-  const [, passing, all] = NOBODY_ACCUSED.exec(stdout);
-  expect(stderr.match(/^[^@\s]+(?=@\S+ does not pass: .* take too long)/gm) ?? []).toEqual(tooSlow);
-  expect(all - passing, stderr).toBe(tooSlow.length);
+  expect(stdout, stdout + stderr).toMatch(/^([1-9]\d*) of \1 runs pass; 0 of them are accused or stopped\n$/);
 }

@@ -38,18 +38,6 @@ export function defineTests(shard: Shard): void {
       expect(runs.filter(({ status, findings }) => status !== 'passed' || findings !== undefined)).toEqual([]);
     });
 
-    test.each(
-      shard([
-        ['a leader has entries of its earlier term that it never sent', '3D/search@201015v4~holds.1'],
-        ['a step saves one snapshot, and is handed the next', '4C/search@901026v4~holds.1'],
-        ['a snapshot equals the last one, and is saved as a delayed request arrives', '5A/search@168v9~holds.1'],
-        ['a hold delays the last put of a controller that has crashed', '5B/search@42v9~holds.1'],
-      ]),
-    )('no rule is broken if %s', async (_, token) => {
-      const [run] = await runsIn(sharedStyle('event-loop'), 'replay', token);
-      expect([run.status, run.findings]).toEqual(['passed', undefined]);
-    });
-
     // In the same folder, Go compiles only the packages that a bug has changed.
     const folderOf = remembered(() => folderWith({}));
     const BUGS = RAFT_STYLES.flatMap((style) =>

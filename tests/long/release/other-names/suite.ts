@@ -1,22 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { LAB_BUGS } from '../../../../reference/planted-bugs/labs/index.ts';
 import { VARIANTS } from '../../../../reference/variants/index.ts';
-import { known } from '../../../../src/base/assert.ts';
 import { packagePath } from '../../../../src/base/package-path.ts';
-import { loadConfig } from '../../../../src/config/load-config.ts';
 import type { Bundle } from '../../../../src/harness/nodes/vm-host.ts';
 import { RAFT_ENTRY } from '../../../../src/labs/raft/entry.ts';
 import { definedTest } from '../../../../src/labs/registry.ts';
-import { findSubmission } from '../../../../src/submission/find-submission.ts';
-import { readBundle } from '../../../../src/submission/read-bundle.ts';
 import type { LoadOptions } from '../../../../src/submission/submission.ts';
 import type { LabTest } from '../../../../src/testkit/lab-test/lab-test.ts';
-import { judgeRun } from '../../../../src/verdict/run-rulings.ts';
-import { observeWhole } from '../../../play-whole.ts';
 import type { Shard } from '../../../shard.ts';
-import { DISGUISES, disguised } from './disguise.ts';
-
-const config = { ...loadConfig(packagePath()), entries: {} };
+import { DISGUISES, disguised } from '../../selfcheck/disguise.ts';
+import { bundleFor, judged } from '../../selfcheck/play-bundle.ts';
 
 const BUGS = LAB_BUGS.filter(
   ({ control, scenario }) => control === undefined && !definedTest(scenario).entry.standalone,
@@ -29,14 +22,6 @@ const CHOSEN = BUGS.filter(
     bug.expected.includes('ErrMaybe only when in doubt') ||
     BUGS.filter((other) => labOf(other) === labOf(bug)).indexOf(bug) < 3,
 );
-
-const UNSAVED_REPLACEMENT = {
-  file: 'raft/append-entries.ts',
-  find: '  if (reconcile(log, args.prevLogIndex, args.entries)) server.persist();',
-  replace: `  const before = log.lastIndex;
-  reconcile(log, args.prevLogIndex, args.entries);
-  if (log.lastIndex !== before) server.persist();`,
-};
 
 const DESIGNS: [id: string, options: LoadOptions][] = [
   ['labs', {}],
@@ -59,24 +44,13 @@ const TESTS = [
 
 const OF_STORES = ['kvsrv/swarm', 'kvsrv/search', 'kvraft1/service/search'].map((name) => definedTest(name));
 
-async function bundleFor({ entry }: LabTest, options: LoadOptions): Promise<Bundle> {
-  const { bundleFiles } = await findSubmission(packagePath('reference', 'labs'), config).load([entry], options);
-  return readBundle(known(bundleFiles[entry.name], 'bundle'));
-}
-
-async function judged(bundle: Bundle, labTest: LabTest) {
-  const play = async (main) => (await observeWhole(bundle, main)).run;
-  const plannedRun = { test: labTest, seed: 1 };
-  return judgeRun(plannedRun, await play(plannedRun), play);
-}
-
 async function warningsOf(bundle: Bundle, labTest: LabTest): Promise<string[]> {
   const { failure, findings = [] } = await judged(bundle, labTest);
   expect(failure, labTest.name).toBeNull();
   return findings.map(({ key }) => key);
 }
 
-/** `selfcheck.test.ts` and `correct-solutions` have the same verdicts for the undisguised code. */
+/** `tests/long/selfcheck` has the same verdicts for the undisguised code. */
 export function defineTests(shard: Shard): void {
   describe('a planted bug costs the points of its own test, whatever its messages look like', () => {
     test.each(shard(CHOSEN))('$id $name', async (bug) => {
@@ -89,16 +63,6 @@ export function defineTests(shard: Shard): void {
       }
     });
   });
-
-  test.each(shard(DISGUISES))(
-    'a follower that does not save a replaced entry loses a point $title',
-    async (disguise) => {
-      const labTest = definedTest('raft/persistence/term-survives-crash');
-      const bundle = disguised(await bundleFor(labTest, { patches: [UNSAVED_REPLACEMENT] }), disguise);
-      expect((await judged(bundle, labTest)).findings).toMatchObject([{ property: 'persist before reply' }]);
-      expect((await judged(bundle, definedTest('raft/persistence/swarm'))).status).toBe('failed');
-    },
-  );
 
   describe('a correct design passes without new warnings, whatever its messages look like', () => {
     const rows = [...DESIGNS.map((design) => [...design, TESTS]), ['the versioned stores', {}, OF_STORES]];
