@@ -38,7 +38,11 @@ export const WINE = { name: 'tests/platforms/wine', command: ['tests/platforms/w
 export const isLongFile = (path) =>
   /^(tests\/long\/.*|packages\/porcupine-ts\/tests\/(.*-verdicts|picture))\.test\.ts$/.test(path);
 
-/** @type {(job: Job) => boolean} */
+/**
+ * Tells whether a job is in the second group, which `--all` leaves out.
+ *
+ * @type {(job: Job) => boolean}
+ */
 export const isForRelease = (job) => job === WINE || job.name.startsWith('tests/long/release/');
 
 /** @type {(path: string) => Job} */

@@ -42,10 +42,8 @@ export async function runLong(options, tally) {
   const commit = git('rev-parse', 'HEAD').slice(0, 8);
   const all = allJobs(git('ls-tree', '-r', '--name-only', commit).split('\n'));
   const jobs = chooseJobs(all, options);
-  const { version } = JSON.parse(git('show', `${commit}:package.json`));
-  const tested = { commit, release: options.mode === 'release' ? version : '' };
   const jobsLeft = () => {
-    const passed = passedJobs(readRows(), tested);
+    const passed = passedJobs(readRows(), commit);
     return jobs.filter(({ name }) => !passed.has(name));
   };
   const waiting = jobsLeft();
@@ -57,13 +55,11 @@ export async function runLong(options, tally) {
   if (!(await runner.install(options.mode === 'release' ? ['--release'] : []))) return;
   for (const job of [BUILD, GO_LIBRARIES]) if (!(await runner.run([job]))) return;
 
-  const onEnd = ({ name }, hasPassed) => addRow({ ...tested, job: name, result: hasPassed ? 'passed' : 'failed' });
+  const onEnd = ({ name }, hasPassed) => addRow({ job: name, commit, result: hasPassed ? 'passed' : 'failed' });
   await runner.run(
-    waiting.filter((job) => !isForRelease(job)),
+    waiting.toSorted((a, b) => isForRelease(a) - isForRelease(b)),
     { deadlineMs, onEnd },
   );
-  // Each of these keeps all cores busy.
-  await runner.run(waiting.filter(isForRelease), { atOnce: 1, deadlineMs, onEnd });
   const left = jobsLeft().length;
   console.log(
     left === 0 ? 'All jobs have passed.' : `${left} of ${jobs.length} jobs are left. Repeat the command to go on.`,

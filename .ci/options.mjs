@@ -1,8 +1,8 @@
 import { parseArgs } from 'node:util';
 
 export const USAGE = `usage: .ci/run                                  the gate
-       .ci/run --all [--minutes N] [PATH…]      the long run, or only its files below these paths
-       .ci/run --release [--minutes N] [PATH…]  the same, with what only a release needs`;
+       .ci/run --all [--minutes N] [PATH…]      the hour’s tests, or only those below these paths
+       .ci/run --release [--minutes N] [PATH…]  the same, and the second group: sweeps, other versions of Go, Wine`;
 
 export class UsageError extends Error {}
 

@@ -47,10 +47,10 @@ export class Runner {
    * Starts the jobs in their order, but none after the deadline.
    *
    * @param {Job[]} jobs
-   * @param {{ atOnce?: number, deadlineMs?: number, onEnd?: (job: Job, hasPassed: boolean) => void }} options
+   * @param {{ deadlineMs?: number, onEnd?: (job: Job, hasPassed: boolean) => void }} options
    * @returns {Promise<boolean>} true if none has failed.
    */
-  async run(jobs, { atOnce = JOBS_AT_ONCE, deadlineMs = Infinity, onEnd } = {}) {
+  async run(jobs, { deadlineMs = Infinity, onEnd } = {}) {
     const waiting = [...jobs];
     let allPassed = true;
     const work = async () => {
@@ -64,7 +64,7 @@ export class Runner {
         console.log(hasPassed ? `ok    ${job.name}${time}` : `FAIL  ${job.name}${time}\n${outcome.output}`);
       }
     };
-    await Promise.all(Array.from({ length: atOnce }, work));
+    await Promise.all(Array.from({ length: JOBS_AT_ONCE }, work));
     return allPassed;
   }
 }

@@ -1,4 +1,4 @@
-# The checks and the quick tests. The long tests need root on Debian, and run by .ci/run.
+# The checks and the quick tests. The long tests need root on Debian, and run every night: see long-tests.yml.
 name: test
 on: [push, pull_request]
 permissions:

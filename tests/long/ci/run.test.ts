@@ -113,6 +113,12 @@ test('a release repeats only the files that failed, and all of them after a fix'
   expect(run('--release')).toMatchObject({ status: 0, files: ['a', 'b', 'c'] });
 });
 
+test('a pass of --all counts for a release of the same commit', () => {
+  const { run } = project();
+  expect(run('--all', 'tests/long')).toMatchObject({ status: 0, files: ['a', 'b'] });
+  expect(run('--release', 'tests/long')).toMatchObject({ status: 0, files: ['c'] });
+});
+
 test.each([
   ['--minutes 5', 'needs --all'],
   ['--all --minutes soon', "but got 'soon'"],
