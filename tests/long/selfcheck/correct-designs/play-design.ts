@@ -28,7 +28,8 @@ export async function playDesign(design: Design): Promise<{ played: Played[]; re
   const workspace = openWorkspace(options);
   const plannedRuns = plays.map(({ token, isExamined }) => {
     const plannedRun = findRun(workspace.config.course, token);
-    const seeksRaces = isGo && plannedRun.variation?.strategy === undefined;
+    // The race detector doubles the cost of a run, so only the second group lets it watch the long tests.
+    const seeksRaces = isGo && !plannedRun.test.isLong && plannedRun.variation?.strategy === undefined;
     return { ...plannedRun, seeksRaces, stopsRepeats: isExamined };
   });
   const submission = await loadCode(plannedRuns, options, workspace);
