@@ -31,7 +31,7 @@ test('a variable that a restart changes is named with both values', async () => 
 
 test('a vote that was never saved is not blamed on the restart', async () => {
   const found = await mistakeIn('persistence/vote-survives-crash', 'raft/request-vote.ts', 'server.persist();', '');
-  expect(found).toMatch(/^persist: server \d votes for .*, and does not persist that/);
+  expect(found).toMatch(/^raft.persist-before-reply: server \d votes for .*, and does not persist that/);
 });
 
 test('a vote that was saved, and erased later, is not said to be unsaved', async () => {
