@@ -132,7 +132,8 @@ function ofRestore(trace: Trace, { divergences, marks, operation, key }: Trail):
     const naming = own.findLast(({ stmt }) => names.some((name) => mentions(stmt, name)));
     return { line: naming ?? coder, isNamed: naming !== undefined };
   };
-  const [read, saved] = [lineIn(restore, 'decode'), lineIn(savingOf(run, restore), 'encode')];
+  const read = lineIn(restore, 'decode');
+  const saved = lineIn(savingOf(run, restore), 'encode');
   const what = `${run.name(restore.node)} ${restore.isRestart ? 'restarts' : 'gets a snapshot'} at ${timeOf(run, restore.event)}`;
   const sentence = `${what}; ${describeMismatch(divergence, mismatch)}`;
   // A service may ignore the snapshot, or have an encoding of its own. Without a decoder, the encoder is no suspect.

@@ -90,7 +90,8 @@ export function callWaits(run: RecordedRun, step: RecordedStep): Wait[] {
   // A clerk that has all its replies and sends nothing more is stuck in its own code.
   if (first === undefined || (last !== undefined && first.end !== 'unanswered' && isSilentSince(run, last, first, own)))
     return [{ node, text, criteria: [{ event: (last ?? step).event, isBlocked: true }], call: seen }];
-  const [reaction, others] = [reactionTo(run, first), receiverOf(run, first)];
+  const reaction = reactionTo(run, first);
+  const others = receiverOf(run, first);
   // The other question is why the clerk does not return.
   const criteria: Criterion[] = reaction.map((each) => ({ ...each, method: call.method }));
   const isInVain = series.every(({ end }) => end === 'lost' || end === 'redirected');

@@ -129,7 +129,8 @@ function notWinning({ run }: Group, elections: readonly (readonly RaftCall[])[])
   const series = seriesOf(run, own.flat());
   const [first] = series;
   if (node === undefined || first === undefined) return [];
-  const [from, to] = [own[0]![0]!.sent, own[own.length - 1]![0]!.sent];
+  const from = own[0]![0]!.sent;
+  const to = own[own.length - 1]![0]!.sent;
   const pace =
     own.length < TIMES_MIN
       ? ''
@@ -157,7 +158,8 @@ function interruption({ run, present, calls, since }: Group): Wait[] {
   const call = calls.findLast(
     (each) => each.kind === 'vote' && msAt(run, each.sent) > settledMs && leaderBefore(each) !== undefined,
   );
-  const [leader, step] = [call && leaderBefore(call), run.step(call?.sent)];
+  const leader = call && leaderBefore(call);
+  const step = run.step(call?.sent);
   if (leader === undefined || step === undefined || !understands(run, 'append')) return [];
   const { node, event, atMs } = step;
   // The record lists a duplicate long after its original was sent, and requests overtake each other.

@@ -67,11 +67,13 @@ function crashesElsewhere({ run, failure: { thrown, stack = '', event } }: Trail
 }
 
 function overwrite(run: RecordedRun, change: FileOperation): KeyEvent[] | undefined {
-  const [own, other] = [attemptAt(run, change.event), attemptAt(run, change.destroys?.event)];
+  const own = attemptAt(run, change.event);
+  const other = attemptAt(run, change.destroys?.event);
   if (own === undefined || other?.report === undefined || change.operation === 'remove') return undefined;
   if (own.task === other.task || own.given.value === other.given.value) return undefined;
   // Two attempts at one task may differ in their replies and in their files, but not in what they give to the application.
-  const [inputs, others] = [inputsOf(own), new Set(inputsOf(other))];
+  const inputs = inputsOf(own);
+  const others = new Set(inputsOf(other));
   if (inputs.some((input) => others.has(input))) return undefined;
   if (inputs.length === 0 || others.size === 0) {
     const replaces: Action = {

@@ -40,7 +40,8 @@ export const reducesKeyOnce: Obligation<Trail> = (trail) => {
   const [own, other] = [first, second].map(
     (each) => each && sourcesOf(trail, each.attempt).filter(({ hasKey }) => hasKey),
   );
-  const [one, two] = [own?.[0], other?.[0]];
+  const one = own?.[0];
+  const two = other?.[0];
   if (second === undefined || one === undefined || two === undefined) return undefined;
   const shared = other?.find(({ naming }) => own?.some((each) => each.naming.target === naming.target));
   if (shared !== undefined)

@@ -24,7 +24,8 @@ export const leaderAcceptsCommands: Obligation = ({ run }) =>
       ({ call }) => call?.method === 'start',
     );
     const isRefusal = ({ returns }: RecordedStep) => field(run.value(returns?.[0]?.value), 'isLeader') === false;
-    const [first, last] = [starts[0], starts.at(-1)];
+    const first = starts[0];
+    const last = starts.at(-1);
     if (first === undefined || last === undefined || last.atMs - first.atMs < PATIENCE_MS || !starts.every(isRefusal))
       return undefined;
     const what: Action = { kind: 'refuses-commands', method: run.method('start'), times: starts.length };

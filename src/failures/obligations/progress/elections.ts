@@ -232,7 +232,8 @@ function splitVotes({ run, candidacies }: Vacancy): KeyEvent[] | undefined {
   );
   // The first and the last of these elections may be incomplete.
   if (split.length < Math.max(TIMES_MIN, terms.length - 2)) return undefined;
-  const [first, second] = [split[0]![0], split[0]![1]!];
+  const first = split[0]![0];
+  const second = split[0]![1]!;
   const what: Action = { kind: 'splits-vote', rival: run.name(first.from), splits: split.length, terms: terms.length };
   return [
     seen(run, first.sent, { kind: 'starts-election', term: first.term }),

@@ -43,7 +43,8 @@ export const laggardsGetSnapshot: Obligation = ({ run }) =>
 /** The saved state gets smaller after a snapshot, at the latest before the service takes another one. */
 export const snapshotTrimsLog: Obligation = ({ run }) =>
   firstOf(raftGroups(run).flat(), (node) => {
-    let [size, taken] = [0, [] as { event: number; index: number }[]];
+    let size = 0;
+    let taken: { event: number; index: number }[] = [];
     for (const step of stepsOf(run, node)) {
       const index = snapshotTakenIn(run, step)?.index ?? 0;
       if (index > (taken.at(-1)?.index ?? 0)) taken.push({ event: step.event, index });

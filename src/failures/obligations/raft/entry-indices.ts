@@ -113,7 +113,8 @@ function firstMisplaced(run: RecordedRun, log: Path, shift: number): Misplaced |
     const isUnknown = Number.isNaN(trimmed) && (withSnapshot.has(node) || step.call?.method === 'snapshot');
     let base = isUnknown ? Number.NaN : (first ?? 0) + (trimmed > 0 ? trimmed + shift : 0);
     const mayAppend = run.statusAt(node, event).role?.isLeader;
-    let [position, isAnchored] = [-1, !isTrim];
+    let position = -1;
+    let isAnchored = !isTrim;
     for (const entry of entries.values()) {
       position++;
       // The first element may represent the snapshot.
@@ -123,7 +124,8 @@ function firstMisplaced(run: RecordedRun, log: Path, shift: number): Misplaced |
       const known = origins.get(key) ?? [];
       if (Number.isNaN(base) && known.length === 1 && (!mayAppend || entry.writer.event !== event))
         base = known[0]!.index - position;
-      const [index, origin] = [base + position, known.at(-1)];
+      const index = base + position;
+      const origin = known.at(-1);
       if (known.some((each) => each.index === index)) isAnchored = true;
       else if (mayAppend && (isAnchored || origin === undefined)) origins.set(key, [...known, { index, event }]);
       else if (origin !== undefined && known.every((each) => Math.abs(each.index - index) > 0))

@@ -27,9 +27,11 @@ export function* wrongAppends(run: RecordedRun): Generator<Damage> {
   if (path === undefined) return;
   const calls = new Map(carryingCalls(run).map((call) => [call.replied, call]));
   const isTrimmed = hasSnapshots(run);
-  let [head, matches]: [number | undefined, number] = [undefined, 0];
+  let head: number | undefined;
+  let matches = 0;
   for (const [{ node, event }, variables] of withVariables(run)) {
-    const [call, list] = [calls.get(event), variableAt(variables, path)];
+    const call = calls.get(event);
+    const list = variableAt(variables, path);
     head ??= list?.parts?.size;
     if (call === undefined || list?.parts === undefined) continue;
     const answered = { call, list, path };
@@ -51,7 +53,8 @@ function isWrittenByAnother(run: RecordedRun, { call, list: { writer } }: Answer
   const step = writer.event === call.replied ? run.step(call.replied) : undefined;
   if (step === undefined || !(run instanceof SlicedRun)) return false;
   const { trace } = run.sources;
-  const [executions, handler] = [trace.executionsIn(step), handlerOf(trace, call)];
+  const executions = trace.executionsIn(step);
+  const handler = handlerOf(trace, call);
   const write = executions.findLast(({ stmt }) => stmt === trace.stmtAt(writer.site));
   const handling = executions.find(({ stmt }) => stmt.func === handler);
   const [writing, goroutine] = [write, handling].map((each) => each && trace.goroutineAt(each));
@@ -105,7 +108,8 @@ function notStored(run: RecordedRun, { call, list, path }: Answered): KeyEvent |
 
 /** The terms in a log never decrease. */
 function keptTail(run: RecordedRun, { call, list, path }: Answered): KeyEvent | undefined {
-  const [last, newest] = [termOf(list.parts?.get(`[${list.parts.size - 1}]`), call), termIn(call, call.lastIndex)];
+  const last = termOf(list.parts?.get(`[${list.parts.size - 1}]`), call);
+  const newest = termIn(call, call.lastIndex);
   if (list.writer.event !== call.replied || !call.isAccepted || !(last < newest && last > 0)) return undefined;
   if (![...(list.parts?.values() ?? [])].some((entry) => termOf(entry, call) === newest)) return undefined;
   const what: Action = { kind: 'keeps-older-tail', term: newest, kept: last, log: showPath(path.slice(1)) };

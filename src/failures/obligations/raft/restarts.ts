@@ -61,7 +61,8 @@ function wrongRestore(run: RecordedRun, boot: RecordedStep, path: Path): Damage 
 /** A step may save its new term, and then change its vote or its log without another save. Only the disk tells. */
 function mayBeUnsaved(run: RecordedRun, { node, event }: RecordedStep, path: Path, restored?: Variable): boolean {
   const { votedFor } = raftVariables(run);
-  const [variable, { fields, log }] = [valueAt(run, node, event, path), stateAt(run, node, event)];
+  const variable = valueAt(run, node, event, path);
+  const { fields, log } = stateAt(run, node, event);
   if (path === votedFor) return `${fields.get('votedFor')}` !== variable?.text;
   const length = restored?.parts?.size ?? 0;
   return length < (variable?.parts?.size ?? 0) && log.length <= length;
@@ -81,7 +82,8 @@ function differenceOf(saved: Variable | undefined, restored: Variable | undefine
   const name = showPath(path.slice(1));
   if (saved.parts === undefined)
     return saved.text === restored.text ? undefined : { name, was: saved.text, is: restored.text };
-  const [was, is] = [saved.parts.size, restored.parts?.size ?? 0];
+  const was = saved.parts.size;
+  const is = restored.parts?.size ?? 0;
   if (was !== is) return { name, was: `of length ${was}`, is: `of length ${is}` };
   return firstOf(saved.parts, ([place, entry]) =>
     firstOf(entry.parts ?? [], ([field, part]) => {

@@ -101,7 +101,8 @@ function firstDamage(
     // Nothing shows that a crash comes from another server's state.
     if (blamed === undefined)
       return failure.kind !== 'crash' || run.step(event)?.node === run.step(failure.event)?.node;
-    const [node = -1, victim = -1] = [run.step(event)?.node, run.step(blamed.event)?.node];
+    const node = run.step(event)?.node ?? -1;
+    const victim = run.step(blamed.event)?.node ?? -1;
     const isSymptom = blamed.rule === undefined || SYMPTOMS[kind].includes(blamed.rule);
     const isOwn = kind === 'log' ? groupOf(run, victim).includes(node) : node === victim;
     return isSymptom && isOwn && (failure.kind === 'liveness' || event <= blamed.event);
@@ -191,7 +192,8 @@ function* wrongSnapshotTerms(run: RecordedRun): Generator<Damage> {
     const path = [snapshotTerm, head && [...log, '[0]', head]].find((each) => each && variableAt(variables, each));
     const model = modelOf(run, node);
     if (!path || model === undefined) continue;
-    const [index, kept] = [numberAt(variables, snapshotIndex), numberAt(variables, path)];
+    const index = numberAt(variables, snapshotIndex);
+    const kept = numberAt(variables, path);
     const term = model.termAt(model.committed.term, index);
     if (!(index > 0 && Math.abs(term - kept) > 0) || index > model.committed.index) continue;
     // If indices are reused, the last leader may have another entry there, which did not exist yet.

@@ -82,12 +82,14 @@ export const logRules: Obligation = ({ run, failure }) => {
   const step = stepsShowing(run, failure).findLast(({ applies }) => applies !== undefined);
   const applied = step?.applies?.map(({ index }) => index) ?? [1, Number.POSITIVE_INFINITY];
   // A step that fails ends with the apply that fails.
-  const [from = 1, to = from] = [applied.at(step?.event === failure.event ? -1 : 0), applied.at(-1)];
+  const from = applied.at(step?.event === failure.event ? -1 : 0) ?? 1;
+  const to = applied.at(-1) ?? from;
   const leaderships = modelOf(run, stepsShowing(run, failure).at(-1)?.node)?.leaderships;
   const past = pastOf(run, failure).filter(({ electing }) => electing === undefined || leaderships?.has(electing));
   const concerning = (noOps: number) =>
     past.filter(({ indices }) => indices !== undefined && indices[0] <= to + noOps && indices[1] >= from);
-  const [exact, near] = [concerning(0), concerning(leaderships?.size ?? 0)];
+  const exact = concerning(0);
+  const near = concerning(leaderships?.size ?? 0);
   const first =
     [...exact, ...near].find(({ isSure }) => isSure) ?? exact.find(({ rule }) => !OF_SNAPSHOTS.includes(rule));
   // An unusual step is the mistake if it has led to a wrong one at once.

@@ -87,7 +87,8 @@ function secondCommand(run: RecordedRun): Violation | undefined {
         command: showCommand(run.value(text)),
         index,
       });
-      const [is, was] = [consequence(run, event, applying(command)), seen(run, first.event, applying(first.command))];
+      const is = consequence(run, event, applying(command));
+      const was = seen(run, first.event, applying(first.command));
       return violation(stateMachineSafety, { ...is, index }, { ...was, index });
     }),
   );

@@ -9,7 +9,8 @@ import { cause, consequence, type KeyEvent, mistake, stepsOf } from '../obligati
 export function wrongRestore(run: RecordedRun, restore: RecordedStep, counter: Counter): KeyEvent[] {
   const saved = savingOf(run, restore);
   const what: Action = { kind: 'restores-wrong-counter', isRestart: restore.isRestart === true, counter };
-  const [index, applied] = [restore.installs?.at(-1)?.index, run.appliedAt(restore.node, restore.event - 1)];
+  const index = restore.installs?.at(-1)?.index;
+  const applied = run.appliedAt(restore.node, restore.event - 1);
   if (index !== undefined && index < applied && !restore.isRestart) {
     const goesBack: Action = { kind: 'sets-counter-back', index, applied, counter };
     return [mistake(run, restore.event, goesBack, 'raft.apply-order/skip-old-snapshot')];

@@ -29,8 +29,10 @@ export function checkRequest(group: GroupModel, step: Step, call: Call): void {
 }
 
 function blameRequest(group: GroupModel, step: Step, call: Call, index: number): void {
-  const [server, leadership] = [group.server(step.node), group.leaderships.get(call.term)];
-  const [said, known] = [{ index, term: termIn(call, index) }, group.entryAt(call.term, index)];
+  const server = group.server(step.node);
+  const leadership = group.leaderships.get(call.term);
+  const said = { index, term: termIn(call, index) };
+  const known = group.entryAt(call.term, index);
   const candidacy = server.candidacies.get(call.term);
   const indices = [1, Number.POSITIVE_INFINITY] as const;
   // An older entry that the server may well have, beyond the end of the log that it claimed as a candidate.
@@ -99,7 +101,8 @@ export function checkArrival(group: GroupModel, step: Step, call: Call, sizeBefo
 export function checkFollower(group: GroupModel, step: Step, call: Call): void {
   const { node, event } = step;
   const server = group.server(node);
-  const [arrival, leadership] = [group.arrivals.get(call.message), group.leaderships.get(call.term)];
+  const arrival = group.arrivals.get(call.message);
+  const leadership = group.leaderships.get(call.term);
   const { isAccepted, replyTerm } = answerTo(call);
   if (arrival === undefined || leadership === undefined || replyTerm > call.term) return;
   const previous = group.entryAt(call.term, call.index);

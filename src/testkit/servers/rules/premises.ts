@@ -33,7 +33,8 @@ export type Premise = keyof typeof PREMISES;
 
 /** The premises that hold in a step. @param group the model before that step. */
 export function premisesOf(group: GroupModel, step: Step): Premise[] {
-  const [arrived, returned] = [group.read(step.arrived), group.read(step.returned)];
+  const arrived = group.read(step.arrived);
+  const returned = group.read(step.returned);
   if (arrived !== undefined) return holding((arrived.kind === 'vote' ? ofVoter : ofFollower)(group, step, arrived));
   const isOwn = step.isBoot || step.role?.isLeader === true || step.arrived !== undefined || step.saved !== undefined;
   return [
