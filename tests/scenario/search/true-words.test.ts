@@ -30,8 +30,8 @@ test('a run in which too little happened quotes no code', async () => {
 
 test('only a line with nothing but a print is left out', async () => {
   const prints = inFile('raft/request-vote.ts')(
-    '  return { term: server.currentTerm',
-    "  console.log('only this');\n  server.persist(); console.log('and this');\n  return { term: server.currentTerm",
+    `  ${votesTwice.to}`,
+    `  console.log('only this');\n  server.persist(); console.log('and this');\n  ${votesTwice.to}`,
   );
   const [{ lines }] = excerptsOf(await explained('raft/election/two-candidates', [votesTwice, prints]));
   expect(lines.map(({ text }) => text.trim()).filter((text) => text.includes('console'))).toEqual([
