@@ -81,7 +81,9 @@ export function journey({
       1,
       { [required]: 'new', ...(alsoRequired && { [alsoRequired]: 'new' }) },
     ]);
-    expect(job.summary).toMatch(new RegExp(`^<h3>Newly failing</h3>\\n\\n<pre>${required} fails.*\\n {2}server \\d `));
+    const [, newlyFailing] = /^<h3>Newly failing<\/h3>\n\n<pre>(.*?)<\/pre>/s.exec(job.summary) ?? [];
+    // On a busy machine, plain Go confirms nothing, and the line says that first.
+    expect(newlyFailing).toMatch(new RegExp(`^${required} fails.*\\n {2}(.*: )?server \\d `, 'm'));
     // No line is proved wrong, so only the explanation has a place.
     expect(job.summary).toMatch(new RegExp(`What to fix.*${place}`, 's'));
     expect(job.summary).toContain(': no longer required');
