@@ -17,10 +17,9 @@ interface Chosen {
   event: number;
 }
 
-/** The indices between `last` and `next`, which a server has not applied although it has applied those two. */
-interface Gap {
+/** The first server that has skipped an index, and the index that it has applied instead. */
+interface Skip {
   node: SimNode;
-  last: number;
   next: number;
   evidence: Evidence[];
 }
@@ -49,7 +48,7 @@ interface Applied {
 export class AppliedLog implements Observer {
   readonly #chosen: (Chosen | undefined)[] = [];
   readonly #applied = new Map<SimNode, Applied>();
-  readonly #gaps: Gap[] = [];
+  readonly #skipped = new Map<number, Skip>();
   /** Length of a snapshot → the indices that snapshots of this length cover. */
   readonly #covered = new Map<number, Set<number>>();
   readonly #installed = new Map<SimNode, number>();
@@ -171,7 +170,7 @@ export class AppliedLog implements Observer {
   onApply(node: SimNode, index: number, command: string): void {
     const applied = this.#applied.get(node);
     const before = applied?.last;
-    if (this.#chosen[index] === undefined) this.#checkGaps(node, index, command);
+    this.#checkNotSkipped(node, index, command);
     if (before !== undefined && !before.includes(index - 1) && !this.#allowGap(node, Math.max(...before), index)) {
       const isRepeat = index <= Math.max(...before) && this.#chosen[index]?.command === command;
       if (isRepeat && (this.skipsOldCommands || !this.mindsRepeats)) return;
@@ -234,28 +233,30 @@ export class AppliedLog implements Observer {
 
   /** Notes the indices that a server skips, if they may all be entries of Raft's own. */
   #allowGap(node: SimNode, last: number, next: number): boolean {
-    // Each such entry takes at least one event, so a longer gap is a wrong index.
-    if (this.mindsGaps || next <= last || next - last > this.#clock.event) return false;
-    if (this.#chosen.slice(last + 1, next).some(Boolean)) return false;
-    if (!this.#gaps.some((gap) => gap.last === last && gap.next === next)) {
-      const skipped = this.#outOfOrder(node, last, { kind: 'applies-index', index: next });
-      this.#gaps.push({ node, last, next, evidence: skipped });
-    }
+    if (this.mindsGaps || next <= last) return false;
+    // Each such entry takes at least one event, so more of them come from a wrong index.
+    if (next - last > this.#clock.event) return false;
+    const indices = Array.from({ length: next - last - 1 }, (_, offset) => last + 1 + offset);
+    const fresh = indices.filter((index) => !this.#skipped.has(index));
+    if (this.#skipped.size + fresh.length > this.#clock.event) return false;
+    if (fresh.some((index) => this.#chosen[index] !== undefined)) return false;
+    const skip = { node, next, evidence: this.#outOfOrder(node, last, { kind: 'applies-index', index: next }) };
+    for (const index of fresh) this.#skipped.set(index, skip);
     return true;
   }
 
   /** @throws PropertyViolated when a server has skipped an index that is now applied. */
-  #checkGaps(node: SimNode, index: number, command: string): void {
-    const gap = this.#gaps.find(({ last, next }) => last < index && index < next);
-    if (gap === undefined) return;
+  #checkNotSkipped(node: SimNode, index: number, command: string): void {
+    const skip = this.#skipped.get(index);
+    if (skip === undefined) return;
     const applies: Action = { kind: 'applies-command', command: abbreviate(command), index };
     throw new PropertyViolated(applyOrder, {
       kind: 'applied-after-skip',
       node: node.spec.name,
       index,
       command: cut(command),
-      skip: { node: gap.node.spec.name, next: gap.next },
-      evidence: [...gap.evidence, evidence('consequence', this.#now(node), applies)],
+      skip: { node: skip.node.spec.name, next: skip.next },
+      evidence: [...skip.evidence, evidence('consequence', this.#now(node), applies)],
     });
   }
 
