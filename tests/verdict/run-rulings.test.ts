@@ -132,6 +132,7 @@ describe('a hang or a wrong result after labs has shifted a package counter', ()
   it.each([
     ['failed', 'passed', OF_SHIFT],
     ['timeout', 'passed', OF_SHIFT],
+    ['failed', 'inconclusive', OF_SHIFT],
     ['failed', 'failed', 'failed'],
     ['failed', 'timeout', 'failed'],
   ] as const)('a run that has %s, and without the shift %s, is judged as %s', async (status, unshifted, outcome) => {
