@@ -2,7 +2,7 @@ import { NO_DATA_RACE } from '../testkit/lab-test/data-races.ts';
 import { wasStopped } from '../testkit/lab-test/only-repeats.ts';
 import type { RunFailure } from '../testkit/lab-test/test-run.ts';
 import { changed, PLAIN_FAILURES, type PlannedRun, type RunResult, statusWithoutRaces } from './run-result.ts';
-import type { PlayRun } from './run-rulings.ts';
+import { judgeRun, type PlayRun } from './run-rulings.ts';
 
 /** Adds the verdict of the course's tester to a judged run, where that may be another one. */
 export async function withCourseStatus(plannedRun: PlannedRun, run: RunResult, playRun: PlayRun): Promise<RunResult> {
@@ -15,7 +15,8 @@ export async function withCourseStatus(plannedRun: PlannedRun, run: RunResult, p
   if (failure.property === NO_DATA_RACE || failure.isInEnding || failure.kind === 'vacuous')
     return { ...run, courseStatus: 'passed' };
   if (!failure.isBeyondCourse) return run;
-  const ofCourse = await playRun(changed(plannedRun, { checks: 'course' }));
+  const asInCourse = changed(plannedRun, { checks: 'course' });
+  const ofCourse = await judgeRun(asInCourse, await playRun(asInCourse), playRun);
   const courseStatus = statusWithoutRaces(ofCourse);
   const isOtherFailure = PLAIN_FAILURES.includes(courseStatus) && !followsFrom(ofCourse.failure, failure);
   return { ...run, courseStatus, ...(isOtherFailure && { courseRun: ofCourse }) };
