@@ -57,16 +57,13 @@ async function byCourseRules({ file, from, to }, names) {
 
 describe('the course’s verdict', () => {
   it('has a row of its own in the list for a test that only a stricter check fails', async () => {
-    const { stdout, exitCode } = await test(
-      buggyReference(followerDoesNotPersist),
-      '3C/unreliable-agree',
-      '3B/slow-service',
-      '--reporter=list',
-      '--strict',
-    );
+    const folder = buggyReference(followerDoesNotPersist);
+    const list = (...ids) => test(folder, ...ids, '--reporter=list', '--strict');
+    const { stdout, exitCode } = await list('3C/unreliable-agree', '3B/slow-service');
     expect(exitCode).toBe(1);
     expect(stdout).toMatch(/ok +3C\/unreliable-agree .*\n +FAIL +stricter 3C\/unreliable-agree@1v\d+ +persist before/);
-    expect(stdout).toContain('stricter   3C/unreliable-agree passes the course’s checks: this is a stricter one');
+    const alone = await list('3C/unreliable-agree');
+    expect(alone.stdout).toContain('stricter   3C/unreliable-agree passes the course’s checks: this is a stricter one');
     expect(stable(stdout).split('\n').slice(-2)).toEqual([
       'The course’s tests: 1 of 1. Our stricter tests: 0 of 1. Our stricter checks fail in 1 of the course’s tests.',
       '0 passed, 2 failed   0 of 2 points   N s',
