@@ -157,7 +157,7 @@ export const UNTIL_2024: readonly StudentBug[] = [
   ),
   mistake(
     'report-never-counts',
-    'mapreduce/wc',
+    'mapreduce/early-exit',
     /reassigns/,
     /report/,
     coordinator('\t\tc.reduces[task.Number] = completed\n', ''),
@@ -276,7 +276,7 @@ export const SINCE_2025: readonly StudentBug[] = [
   ),
   mistake(
     'truncates-below-service',
-    'kvraft1/service/swarm',
+    'kvraft1/service/unreliable',
     /removes index/,
     /conflict/,
     change('raft1/replication')('if !rf.log.matches(index+i, entry.Term) {', 'if entry.Term > 0 {'),
