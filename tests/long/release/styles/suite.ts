@@ -9,6 +9,8 @@ import { folderWith } from '../../../cli/labs.ts';
 import { hasGo } from '../../../go/has-go.ts';
 import { sharedStyle } from '../../../go/in-style.ts';
 import type { Shard } from '../../../shard.ts';
+import { SERVICES_IN_STYLES } from '../../selfcheck/correct-designs/designs.ts';
+import { testDesigns } from '../../selfcheck/correct-designs/suite.ts';
 
 /** The bugs that do not get ten seeds. */
 const SEEDS = {
@@ -25,6 +27,8 @@ async function runsIn(cwd: string, ...args: string[]) {
 }
 
 export function defineTests(shard: Shard): void {
+  testDesigns(shard(SERVICES_IN_STYLES));
+
   describe.skipIf(!hasGo())('solutions in other styles', () => {
     // A Raft that sends entries only with its heartbeats is too slow for the speed tests of the services.
     const PARTS = [

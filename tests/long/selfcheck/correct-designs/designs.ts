@@ -160,7 +160,8 @@ export const DESIGNS: readonly Design[] = [
   ...REFERENCES.map(ofReference),
   ofGoWithHolds('2022', ['2B/swarm', '3A/swarm', '3B/swarm', '4A/swarm', '4B/swarm'], findCourse('2022').tests),
   ofGoWithHolds('2026', ['4A/swarm', '4B/swarm', '4C/swarm', '5C/swarm']),
-  ...['1, 2, 3', '4', '5'].map((names) => inStyle('event-loop', names)),
+  inStyle('event-loop', '1, 2, 3'),
+  inStyle('heartbeats', '3'),
   {
     title: 'the style event-loop in rare situations',
     year: '2026',
@@ -169,10 +170,6 @@ export const DESIGNS: readonly Design[] = [
     plays: RARE_SITUATIONS.map((token) => ({ token })),
     forbids: () => true,
   },
-  // Both styles have the same services, so the second Raft runs only one part of each.
-  inStyle('heartbeats', '3'),
-  // A Raft that sends entries only with its heartbeats is too slow for the speed tests of the services.
-  inStyle('heartbeats', '4B, 5B', { tooSlow: ['4B/speed'], forbids: () => false }),
   ...inTheirCourses('the other labs of the reference', ({ name }) => !WITH_DIGESTS.has(name)),
   ...inTheirCourses('the services on second-raft', ({ entry }) => entry !== RAFT_ENTRY && Boolean(entry.observesRaft), {
     substitutes: [`raft=${packagePath('reference', 'second-raft')}`],
@@ -185,4 +182,12 @@ export const DESIGNS: readonly Design[] = [
       }),
     }),
   ),
+];
+
+/** Their records are so long that they belong to the second group. Both styles have the same services. */
+export const SERVICES_IN_STYLES: readonly Design[] = [
+  inStyle('event-loop', '4'),
+  inStyle('event-loop', '5'),
+  // A Raft that sends entries only with its heartbeats is too slow for the speed tests of the services.
+  inStyle('heartbeats', '4B, 5B', { tooSlow: ['4B/speed'], forbids: () => false }),
 ];

@@ -47,8 +47,12 @@ async function expectStoredDigests({ digests, reference }: Design, played: Playe
   await expect(text).toMatchFileSnapshot(path);
 }
 
+export function testDesigns(designs: readonly Design[]): void {
+  for (const design of designs)
+    test.skipIf(design.isGo && !hasGo())(`nothing is held against ${design.title}`, () => expectNoComplaint(design));
+}
+
 export function defineTests(shard: Shard): void {
   testOnlyPorts();
-  for (const design of shard(DESIGNS))
-    test.skipIf(design.isGo && !hasGo())(`nothing is held against ${design.title}`, () => expectNoComplaint(design));
+  testDesigns(shard(DESIGNS));
 }
