@@ -168,7 +168,7 @@ test('another test’s failure gets its cause while one test is stuck', async ({
 });
 
 test('a part waits until a test of the parts below it passes, unless the student switches it on', () => {
-  const grid = new ResultGrid(openProject([], OPTIONS).plannedRunsAfter(new Map()), undefined);
+  const grid = new ResultGrid(openProject([], OPTIONS).plannedRuns, undefined);
   const active = () => [...new Set(grid.activeRows().map(({ part }) => part))];
   expect(active()).toEqual(['1', '2A']);
   grid.find('2A/re-election')!.slots[0]!.run = PASSED;
@@ -178,7 +178,7 @@ test('a part waits until a test of the parts below it passes, unless the student
 });
 
 test('a part that is not begun stays off until the student switches it on', () => {
-  const grid = new ResultGrid(openProject([], OPTIONS).plannedRunsAfter(new Map()), undefined);
+  const grid = new ResultGrid(openProject([], OPTIONS).plannedRuns, undefined);
   const row = grid.find('2A/re-election')!;
   row.slots[0]!.run = PASSED;
   row.lab.notBegun = { plannedRuns: grid.find('2B/backup')!.plannedRuns, notes: [], next: [], hasStopped: true };
