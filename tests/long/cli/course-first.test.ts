@@ -100,7 +100,7 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
     expect(screen.join(' ')).toMatch(/not yet.* next: labs test \S+ --no-originals +# runs our tests/);
   });
 
-  // `one-verdict.test.ts` has the native machine with `select {}`.
+  // `tests/long/release/one-verdict.test.ts` has the native machine with `select {}`.
   test.each([
     ['native', POLLS, '; 1 skipped'],
     ['wasm', 'select {}', ''],

@@ -1,4 +1,4 @@
-// `cache-faults.test.ts` tries the other kinds of damage.
+// `tests/long/release/cache-faults.test.ts` tries the other kinds of damage.
 import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

@@ -5,7 +5,7 @@ import { auditScreen } from '../../audit/audit-screen.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { handout2026, VOTES_FOR_LONGER_LOG } from '../../go/handout-2026.ts';
 import { hasGo } from '../../go/has-go.ts';
-import { planted } from './explain-bug.ts';
+import { planted } from '../failures/explain-bug.ts';
 
 async function expectTrueScreen(folder: string, ...words: string[]): Promise<string> {
   const { screen, checked, wrong } = await auditScreen(folder, ...words);

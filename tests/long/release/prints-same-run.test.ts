@@ -7,7 +7,7 @@ import { type Replay, sourcesOf } from '../../../src/prints/replay.ts';
 import { withPrints } from '../../../src/prints/with-prints.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
-import { addedLines, replayIn } from './replay-in.ts';
+import { addedLines, replayIn } from '../prints/replay-in.ts';
 
 const SEEDS = [1, 2, 3];
 

@@ -3,7 +3,7 @@ import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
 import { definedTest, definedTests } from '../../../src/labs/registry.ts';
 import type { LabBug } from '../../../src/selfcheck/planted-bug.ts';
 import { runReference } from '../../scenario/services/run-scenario.ts';
-import { ONLY_STORES_CONFIGS, STAYS_AT_FIRST_CONFIG } from './unsharded.ts';
+import { ONLY_STORES_CONFIGS, STAYS_AT_FIRST_CONFIG } from '../labs/unsharded.ts';
 
 type Patches = LabBug['patches'];
 

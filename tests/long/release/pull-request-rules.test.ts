@@ -1,12 +1,12 @@
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { packagePath } from '../../../../src/base/package-path.ts';
-import { folderWith } from '../../../cli/labs.ts';
-import type { Changes } from '../../../go/changed-reference.ts';
-import { handout2026 } from '../../../go/handout-2026.ts';
-import { hasGo } from '../../../go/has-go.ts';
-import { commit, git, judged, requiring } from '../../../pull-requests/repository.ts';
+import { packagePath } from '../../../src/base/package-path.ts';
+import { folderWith } from '../../cli/labs.ts';
+import type { Changes } from '../../go/changed-reference.ts';
+import { handout2026 } from '../../go/handout-2026.ts';
+import { hasGo } from '../../go/has-go.ts';
+import { commit, git, judged, requiring } from '../../pull-requests/repository.ts';
 
 const TEST = 'src/raft1/answer_test.go';
 const testOf = (name: string, answer: string) =>

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { hasGo } from '../../go/has-go.ts';
-import { explanationIn, planted, type Solution } from './explain-bug.ts';
+import { explanationIn, planted, type Solution } from '../failures/explain-bug.ts';
 
 type Patch = [file: string, find: string, replace: string];
 
