@@ -36,7 +36,8 @@ export function kvEvidence(
     const events = operation.metadata as OperationEvents | undefined;
     if (operation.input.op !== 'get') {
       const copies = isTwice ? copiesOf(operation.input.value, logs) : [];
-      return copies.length > 1 ? copies : events === undefined ? [] : [acknowledged(operation, events.returned)];
+      // Of more than two copies, any later one may be the one that took effect.
+      return copies.length === 2 ? copies : events === undefined ? [] : [acknowledged(operation, events.returned)];
     }
     const value = `${callOf(operation.input)} with ${showEnd(operation.output ?? '')}`;
     return events === undefined ? [] : [answered(isTwice ? 'consequence' : 'mistake', events, value)];
@@ -78,7 +79,7 @@ function answered(role: Evidence['role'], { returned, answer }: OperationEvents,
 /** The entries that hold a text, each where it was first applied: a retry is in the log, too, and must change nothing. */
 function copiesOf(text: string, logs: readonly AppliedLog[]): Evidence[] {
   const copies = logs.flatMap((log) => log.entriesWith(JSON.stringify(text)));
-  return copies.slice(0, 2).map(({ index, ...sighting }, copy) =>
+  return copies.map(({ index, ...sighting }, copy) =>
     copy === 0
       ? { ...evidence('before', sighting, { kind: 'applies-command', command: JSON.stringify(text), index }), index }
       : {
