@@ -38,7 +38,7 @@ test('a controller that answers every query is not reported for its log', async 
   const { scenario, patches } = labBug('S19');
   const { text, failure } = await hangOf(scenario, patches);
   expect(text).toMatch(/^clerk 0: Query to controller \d got configuration 5.*; it gives shard 5 to gid 102$/m);
-  expect(text).toMatch(/^faults: none\nserver-102-\d: leads term \d.*; config 5; held has 0-4/m);
+  expect(text).toMatch(/^faults: none in force\nserver-102-\d: leads term \d.*; config 5; held has 0-4/m);
   expect(failure.actual).not.toContain('controller');
   expect(failure.statement).toContain('when its shard’s group and the controller each have a connected majority');
 });
