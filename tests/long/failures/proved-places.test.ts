@@ -179,7 +179,7 @@ describe.skipIf(!hasGo())('in Go', () => {
     const full = await explanationIn(folder, { solution: 'go', test: '2B/basic-agree', patches: [] });
     const rows = keyRows(full.explanation).map((row) => wordsOf(full.explanation, row).text);
     expect(placeIn(full, folder)).toBe('make(chan int) <- 1');
-    expect(rows.at(-1)).toMatch(/^calls Start.*, and gets stuck/);
+    expect(rows.at(-1)).toMatch(/^handles Start.*, and gets stuck/);
   });
 
   test('a failed assertion has the line that made it, with the values of its own clerk', async () => {
