@@ -36,7 +36,7 @@ test('a repeat makes the longer run for the course’s verdict only if it differ
   // A run of its own would not give this verdict.
   const courseStatus = 'passed';
   const repeat = (digest: string) => grade({ attempt: 2, confirms: { digest, courseStatus } });
-  expect(await repeat(first.digest)).toEqual({ ...first, courseStatus });
+  expect(await repeat(first.digest)).toEqual({ ...first, courseStatus, courseFailure: undefined });
   expect(await repeat('another')).toEqual(first);
 });
 
