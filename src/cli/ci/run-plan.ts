@@ -14,7 +14,7 @@ import { replayContext } from '../../plan/replay-context.ts';
 import type { Workspace } from '../../plan/workspace.ts';
 import { makeDocument, type ReportDocument, type RunContext } from '../../report/document.ts';
 import type { IsOwnFile } from '../../report/hide-tests.ts';
-import { explainRound, layersOf, wantsExplanation } from '../../round/explain-round.ts';
+import { explainRound, wantsExplanation } from '../../round/explain-round.ts';
 import { isHidden, type LabTest } from '../../testkit/lab-test/lab-test.ts';
 import { asInGrading } from '../../verdict/judge-results.ts';
 import { VERDICTS } from '../../verdict/points.ts';
@@ -130,14 +130,14 @@ export async function runPlan(plan: Plan, { folder, found, current, refereeS }: 
   const ofPublic = results.filter(isPublic);
   const explain: Explain = (timeS) =>
     known(round.budget, 'budget of labs ci').spendOn(timeS(), async () => {
-      const explained = await explainRound(round, ofPublic, context);
+      const { results: explained, layers } = await explainRound(round, ofPublic, context);
       const next = explained.values();
       const all = results.map((result) => {
         const told = isPublic(result) ? next.next().value : undefined;
         // A find may have been shrunk to another run.
         return told && VERDICTS[told.run.status] === VERDICTS[result.run.status] ? told : result;
       });
-      return documentOf(all, await layersOf(round, explained));
+      return documentOf(all, layers);
     });
   return { document, results, isolation, explain: ofPublic.some(wantsExplanation) ? explain : undefined };
 }

@@ -16,7 +16,7 @@ import { reportText } from '../../report/formats/text.ts';
 import { type JudgedTest, judge } from '../../report/judgement.ts';
 import { placeIn } from '../../report/outcome-text.ts';
 import { MAX_TEXT_CHARS, presentable } from '../../report/presentable.ts';
-import { explainRound, layersOf } from '../../round/explain-round.ts';
+import { explainRound } from '../../round/explain-round.ts';
 import { type Reuse, withReuse } from '../../round/reuse.ts';
 import { placesIn } from '../../submission/stack-map.ts';
 import { certaintyWords } from '../../testkit/lab-test/certainty.ts';
@@ -78,10 +78,9 @@ function notBegunOutcome(id: string, { workspace: { config, submission } }: Plan
 async function documentOf(plan: Plan, reuse: Reuse, onInputs: OnInputs): Promise<ReportDocument> {
   const round = await prepareRound(plan, { reuse });
   const context = runContext(plan);
-  const results = await explainRound(round, await round.run(), context);
+  const { results, layers } = await explainRound(round, await round.run(), context);
   round.remember(results);
   onInputs(await round.builds.inputs());
-  const layers = await layersOf(round, results);
   const document = presentable(makeDocument(results, { ...context, layers }), MAX_TEXT_CHARS);
   printNotes('note', [...asidesIn(document), ...round.notesOn(document, context)]);
   return document;

@@ -59,7 +59,7 @@ describe.each(Object.entries(LANGUAGES))('in %s', (language, { make, file, place
       const round = openRound(plan, { isolation: undefined });
       if (how === 'edited') save(2);
       else rmSync(path);
-      const results = await explainRound(round, await round.run({ onSchedule() {} }), runContext(plan));
+      const { results } = await explainRound(round, await round.run({ onSchedule() {} }), runContext(plan));
       for (const { run } of results) {
         expect(versionsIn(run.failure.message + run.failure.actual)).toEqual(['version 1']);
         expect(run.failure.rootCause.lines[0]).toMatchObject({
