@@ -16,15 +16,15 @@ test('labs explain tells two votes in one term, and the line of code that gave t
           raft/request-vote.ts:39: server.votedFor = candidateId;
     ✗ 940.6 ms #65  server 6  also votes for candidate 4 in term 2
     The code (a guess):
-      raft/request-vote.ts:19, in onRequestVote
-      19 │   const voteGranted =
-      20 │     args.term === server.currentTerm && isVoteFree(server, args.candidateId) && isUpToDate(server, args);
-         │     ───────── 2, with server.currentTerm = 2, args.candidateId = 4
+      raft/request-vote.ts:27, in isVoteFree
+      27 │   return candidateId >= 0;
+         │          ─────────── 4
       raft/request-vote.ts:38, in grantVote
       38 │   if (server.votedFor !== candidateId) {  → yes
          │                           ─────────── 4, with server.votedFor = 3
-      raft/request-vote.ts:27, in isVoteFree
-      27 │   return candidateId >= 0;
+      raft/request-vote.ts:19, in onRequestVote
+      19 │   const voteGranted =
+      20 │     args.term === server.currentTerm && isVoteFree(server, args.candidateId) && isUpToDate(server, args);
     server 6 voted for two candidates in term 2
       hint      set votedFor on every vote, including a candidate’s vote for itself; deny other candidates while it is set, and clear it only when currentTerm increases (Figure 2, RequestVote)
     next: labs explain 2A/many-elections@1vN --submission . --at 65
