@@ -1,7 +1,7 @@
 import { showPath } from '../../../harness/nodes/variables/value.ts';
 import type { Action } from '../../../testkit/lab-test/actions/action.ts';
 import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
-import { termIn } from '../../../testkit/servers/messages/call.ts';
+import { mayBePartial, termIn } from '../../../testkit/servers/messages/call.ts';
 import { type Path, type Variable, variableAt } from '../../own-code/variable.ts';
 import { type AnsweredCall, answeredCalls, raftCalls } from '../../record/raft-calls.ts';
 import { SlicedRun } from '../../slice/sliced-run.ts';
@@ -38,10 +38,11 @@ export function* wrongAppends(run: RecordedRun): Generator<Damage> {
     // The position of an index is known until the log is trimmed, and once it has been right for another call.
     const isWhole = snapshotIndex === undefined ? !isTrimmed : !(numberAt(variables, snapshotIndex) > 0);
     const isComparable = isWhole && list.parts.size - (head ?? 0) >= call.lastIndex;
-    const kept = call.isAccepted && isComparable ? keptConflict(run, answered, head ?? 0) : undefined;
-    const unstored = isWhole && !isComparable ? notStored(run, answered) : undefined;
+    const isAllAccepted = call.isAccepted === true && !mayBePartial(call);
+    const kept = isAllAccepted && isComparable ? keptConflict(run, answered, head ?? 0) : undefined;
+    const unstored = isAllAccepted && isWhole && !isComparable ? notStored(run, answered) : undefined;
     const wrong = staleWrite(run, answered) ?? unstored ?? keptTail(run, answered) ?? (matches > 0 ? kept : undefined);
-    matches += Number(call.isAccepted === true && isComparable && kept === undefined);
+    matches += Number(isAllAccepted && isComparable && kept === undefined);
     if (wrong === undefined || isWrittenByAnother(run, answered)) continue;
     const isKnown = modelOf(run, node)?.suspicions.some((each) => each.event === event && each.isSure);
     if (!isKnown) yield damageBy(wrong);
@@ -90,7 +91,6 @@ function notStored(run: RecordedRun, { call, list, path }: Answered): KeyEvent |
   const size = list.parts?.size ?? 0;
   // An unused first element may be counted.
   if (
-    !call.isAccepted ||
     call.arrived !== call.replied ||
     list.text !== 'list' ||
     list.writer.event === call.replied ||

@@ -124,6 +124,22 @@ export function isAcceptedInTerm(call: Call, value: string): boolean {
   return isAccepted === true && replyTerm === call.term;
 }
 
+/**
+ * May a yes stand for only some of the call's entries? Like etcd, a follower may answer a call that begins before its commitIndex
+ * with that index, and store nothing.
+ *
+ * @param committed the greatest index that is committed, if that is known.
+ */
+export function mayBePartial(
+  { message, names, index, lastIndex }: Call,
+  committed: number = Number.POSITIVE_INFINITY,
+): boolean {
+  return Object.entries(parseMessage(message.reply ?? '') ?? {}).some(
+    ([name, value]) =>
+      name !== names.replyTerm && typeof value === 'number' && value > index && value < lastIndex && value <= committed,
+  );
+}
+
 /** May a request carry entries that are not read, because they lie within another struct? */
 export function hidesEntries({ kind, message }: Call): boolean {
   const isStruct = (value: unknown) => typeof value === 'object' && value !== null && !Array.isArray(value);

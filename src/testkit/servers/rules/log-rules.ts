@@ -1,6 +1,5 @@
 import type { Action } from '../../lab-test/actions/action.ts';
-import { answerTo, type Call, termIn } from '../messages/call.ts';
-import { parseMessage } from '../messages/parse-message.ts';
+import { answerTo, type Call, mayBePartial, termIn } from '../messages/call.ts';
 import type { Step } from '../messages/step.ts';
 import { EMPTY, type GroupModel, placeOf, type Tip } from './group-model.ts';
 import { marksIn } from './marks.ts';
@@ -121,25 +120,13 @@ export function checkFollower(group: GroupModel, step: Step, call: Call): void {
   leadership.acknowledged.set(node, Math.max(call.lastIndex, leadership.acknowledged.get(node) ?? 0));
   const entry = group.entryAt(call.term, call.lastIndex);
   const isNews = call.entries.length > 0 && entry.index > server.least.index && entry.term > 0;
-  if (!isAccepted || !isNews || server.heard !== call.term || mayBePartial(group, call)) return;
+  if (!isAccepted || !isNews || server.heard !== call.term || mayBePartial(call, group.committed.index)) return;
   checkTail(group, step, call);
   if (server.least.term !== entry.term) group.narrow(server, entry);
   server.least = entry;
   if (!group.has(server.last, entry)) server.last = entry;
   server.shorter = undefined;
   server.leastSince = { node, event, action: { kind: 'acknowledges', entry, leader: group.name(call.message.from) } };
-}
-
-/** Like etcd, a follower may answer a call that begins before its commitIndex with that index, and store nothing. */
-function mayBePartial({ committed }: GroupModel, { message, names, index, lastIndex }: Call): boolean {
-  return Object.entries(parseMessage(message.reply ?? '') ?? {}).some(
-    ([name, value]) =>
-      name !== names.replyTerm &&
-      typeof value === 'number' &&
-      value > index &&
-      value < lastIndex &&
-      value <= committed.index,
-  );
 }
 
 /** A follower accepts an AppendEntries. @returns false if it cannot have the entry before the new ones. */
