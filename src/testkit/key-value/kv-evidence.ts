@@ -35,9 +35,8 @@ export function kvEvidence(
   const steps = (isMissing ? missed : clashing).flatMap((operation) => {
     const events = operation.metadata as OperationEvents | undefined;
     if (operation.input.op !== 'get') {
-      const copies = isTwice ? copiesOf(operation.input.value, logs) : [];
-      // Of more than two copies, any later one may be the one that took effect.
-      return copies.length === 2 ? copies : events === undefined ? [] : [acknowledged(operation, events.returned)];
+      const copies = isTwice ? twoCopiesOf(operation.input.value, logs) : undefined;
+      return copies ?? (events === undefined ? [] : [acknowledged(operation, events.returned)]);
     }
     const value = `${callOf(operation.input)} with ${showEnd(operation.output ?? '')}`;
     return events === undefined ? [] : [answered(isTwice ? 'consequence' : 'mistake', events, value)];
@@ -76,16 +75,18 @@ function answered(role: Evidence['role'], { returned, answer }: OperationEvents,
   });
 }
 
-/** The entries that hold a text, each where it was first applied: a retry is in the log, too, and must change nothing. */
-function copiesOf(text: string, logs: readonly AppliedLog[]): Evidence[] {
-  const copies = logs.flatMap((log) => log.entriesWith(JSON.stringify(text)));
+/**
+ * The two entries that hold a text, each where it was first applied: a retry is in the log, too, and must change nothing.
+ * Undefined for more than two, because any later one may be the one that took effect.
+ */
+function twoCopiesOf(text: string, logs: readonly AppliedLog[]): Evidence[] | undefined {
+  const command = JSON.stringify(text);
+  const copies = logs.flatMap((log) => log.entriesWith(command));
+  if (copies.length !== 2) return undefined;
   return copies.map(({ index, ...sighting }, copy) =>
     copy === 0
-      ? { ...evidence('before', sighting, { kind: 'applies-command', command: JSON.stringify(text), index }), index }
-      : {
-          ...evidence('mistake', sighting, { kind: 'receives-command-again', command: JSON.stringify(text), index }),
-          index,
-        },
+      ? { ...evidence('before', sighting, { kind: 'applies-command', command, index }), index }
+      : { ...evidence('mistake', sighting, { kind: 'receives-command-again', command, index }), index },
   );
 }
 
