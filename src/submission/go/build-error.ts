@@ -44,8 +44,9 @@ const OF_TESTER = /\bundefined\b.*\b(tester|kvtest)\.\w/;
 
 const HINTS_OF_LACK = {
   platform:
-    'labs compiles to WebAssembly (GOOS=js), which has fewer system calls. To get a verdict, do without this one, or run `go test`',
-  tester: 'labs has its own version of the course’s tester. To get a verdict, do without this name',
+    'this is no mistake of yours: labs compiles to WebAssembly (GOOS=js), which has fewer system calls. To get a verdict, do without this one, or run `go test`',
+  tester:
+    'labs has its own version of the course’s tester, without any changes of yours. To get a verdict, do without this name',
 };
 
 /** A package with tests of its own is judged by these instead (`provePortError`). */
@@ -66,7 +67,7 @@ export async function lackOfOurs(
     'not-simulated',
     `the code compiles for Linux, but uses something that labs lacks\n\n${errors}`,
     {
-      hint: `this is no mistake of yours: ${HINTS_OF_LACK[mayLackInTester(build) ? 'tester' : 'platform']}`,
+      hint: HINTS_OF_LACK[mayLackInTester(build) ? 'tester' : 'platform'],
       places: placesOf(lines),
     },
   );
