@@ -1,8 +1,8 @@
 import leven from 'leven';
 
-/** A hint that lists all known words, and names the nearest one if it is similar. */
+/** A hint that lists each known word once, and names the nearest one if it is similar. */
 export function suggest(word: string, known: readonly string[]): string {
-  return `${didYouMean(word, known)}known: ${known.join(', ')}`;
+  return `${didYouMean(word, known)}known: ${[...new Set(known)].join(', ')}`;
 }
 
 /** The start of a hint that names the nearest known word; empty if none is similar. */

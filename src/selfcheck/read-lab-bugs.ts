@@ -43,7 +43,11 @@ export function readLabBugs(lab: string, tests?: readonly string[]): OwnBug[] {
         throw new Error(`an earlier bug has the id '${id}', too`);
       if (test && tests?.includes(test) === false)
         throw new Error(`there is no test '${test}'; ${suggest(test, tests)}`);
-      for (const { file } of patches) applyPatches(readFileSync(join(lab, 'solution', file), 'utf8'), file, patches);
+      for (const { file } of patches) {
+        const source = join(lab, 'solution', file);
+        if (!existsSync(source)) throw new Error(`the solution has no file ${file}`);
+        applyPatches(readFileSync(source, 'utf8'), file, patches);
+      }
     }
     return bugs;
   } catch (cause) {

@@ -137,6 +137,7 @@ test('a mistake in bugs.json is told with the line of its bug', async () => {
     ['"store/old-primary"', '"store/old-primry"'],
     ['"id": "same-name"', '"id": "own-backup"'],
     ['"patches"', '"patch"'],
+    ['"view-service.ts"', '"views.ts"'],
   ]) {
     writeFileSync(path, text.replace(find, replace));
     const { exitCode, stderr } = await labs(['selfcheck'], { cwd });
@@ -148,6 +149,7 @@ test('a mistake in bugs.json is told with the line of its bug', async () => {
       "2 error: pb/bugs.json:50: there is no test 'store/old-primry'; did you mean 'store/old-primary'?",
       "2 error: pb/bugs.json:38: an earlier bug has the id 'own-backup', too",
       "2 error: pb/bugs.json:2: patches: Invalid input: expected array, received undefined",
+      "2 error: pb/bugs.json:2: the solution has no file views.ts",
     ]
   `);
 });
