@@ -7,7 +7,7 @@ import { isPrint } from '../source/is-print.ts';
 import type { Program } from '../source/program.ts';
 import { exprsOf, type Func, lastName, type Stmt } from '../source/syntax.ts';
 import { messageBefore } from './message-before.ts';
-import { type Passage, type Subject, subjectOf } from './passage.ts';
+import { type Known, type Passage, type Subject, subjectOf } from './passage.ts';
 
 /** A node's clock may drift, and a timer is a little late. */
 const SLACK = { factor: 1.2, ms: 2 } as const;
@@ -15,6 +15,11 @@ const SLACK = { factor: 1.2, ms: 2 } as const;
 const CALL_LINES = 10;
 const CHANGES_MAX = 3;
 const VALUE_CHARS_MAX = 24;
+
+/** Tells whether replays have confirmed that one pause fails the test. The report's sentence then introduces the paused line. */
+export function hasDecisivePause({ failure: { remarks = [] } }: Known): boolean {
+  return remarks.some(({ kind }) => kind === 'decisive-pause');
+}
 
 /** The paused line. If the run has its statements, then also the fields of that function which changed during the pause. */
 export function passagesOfPause(pause: Pause, site: Subject, lead: string | undefined, sources?: Sources): Passage[] {

@@ -14,6 +14,7 @@ import type { Trail } from '../trail/trail.ts';
 import { hasHangingCall } from '../waits/call-waits.ts';
 import { timeOf } from '../waits/wait.ts';
 import { type Passage, type PassagesByRole, subjectOf, type Traced } from './passage.ts';
+import { hasDecisivePause } from './pause.ts';
 import { mentions, refusalOf, serviceLinesIn } from './service-lines.ts';
 import { ofStall } from './stall.ts';
 import { ofKeyStory } from './wrong-value.ts';
@@ -35,7 +36,7 @@ export function withStore(general: PassagesByRole, traced: Traced): PassagesByRo
     return { ...general, [cause.place ? 'snapshot' : 'restore']: coders };
   }
   const hasOwnLines = failure.holds ?? (stack[0] && cause.place) ?? full.suspects.find(({ isProved }) => isProved);
-  if (rule !== undefined || hasOwnLines) return general;
+  if (rule !== undefined || hasOwnLines || hasDecisivePause(traced)) return general;
   const wait = mayBeSlow(traced) ? ofLongestWait(trace) : undefined;
   if (wait) return { ...general, [wait.isSleep ? 'sleep' : 'slowRpc']: [wait] };
   const own = story ? ofKeyStory(trace, story, trail?.answer) : [];

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { withStore } from '../../../src/failures/excerpts/store.ts';
 import { rootCauseOf } from '../../../src/failures/explain/root-cause-of.ts';
 import { SourceFiles } from '../../../src/failures/own-code/source-files.ts';
 import { remark } from '../../../src/testkit/lab-test/remarks.ts';
@@ -32,4 +33,14 @@ test.each([
   expect(place?.line).toBe(panicLine);
   for (const quoted of [lines, excerpts])
     expect(quoted.map(({ line, certainty }) => `${line} ${certainty}`)).toEqual(expected);
+});
+
+test.each([
+  ['decisive-pause', true],
+  ['last-needed-pause', false],
+])('with the remark %s, a traced run still quotes the paused line: %s', (kind, isQuoted) => {
+  const conflict = [{ subjects: [{ file: 'rsm.go', line: PAUSED_LINE }], isPause: true }];
+  const full = { suspects: [], waits: [], stall: [], explanation: { run: { record: {} } } };
+  const traced = { failure: { remarks: [{ kind }] }, cause: {}, stack: [], full, sources: {} };
+  expect(Object.values(withStore({ conflict }, traced)).includes(conflict)).toBe(isQuoted);
 });
