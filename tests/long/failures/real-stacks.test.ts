@@ -42,7 +42,8 @@ describe.skipIf(!hasGo() || whyNoNativeMachine())('where goroutines wait', () =>
       'kvraft1/rsm/rsm.go': ['rsm.settle(msg.CommandIndex,', 'rsm.settle(-msg.CommandIndex,'],
     });
     const { stdout } = await labs(['test', 'TestBasic4B', '--course', 'handout', ...ONE_RUN], { cwd });
-    expect(stdout).toMatch(/call waits for the reply to an RPC.*an RPC handler waits in a select:\n +\S*rsm\.go/s);
+    expect(stdout).toMatch(/^client \d’s Put\(.*, still waiting at .*\n.*Put to server \d arrived, but got no reply$/m);
+    expect(stdout).toMatch(/rsm\.go:\d+, in Submit .*: server \d has not replied to Put.*│ +select \{ +→ waits/s);
     expect(stdout).not.toMatch(/(raft|election|replication)\.go/);
   });
 

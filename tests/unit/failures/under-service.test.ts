@@ -60,6 +60,26 @@ test.each([
 });
 
 test.each([
+  ['a hang if a call waits for a blocked handler', {}, {}, 'liveness'],
+  ['no hang if the handler only sleeps', { endsByItself: true }, {}, 'performance'],
+  ['no hang if an RPC has just ended', {}, { lastCall: { atMs: 8_900 } }, 'performance'],
+  ['no hang of Raft’s if the service is stuck', {}, { isServiceStuck: true }, 'performance'],
+])('a failed check of the course’s test is %s', (_, ofHandler, original, kind) => {
+  const waiting = { isOfRaft: false, stack: '', count: 1 };
+  const goroutines = [
+    { ...waiting, task: 'call', waits: 'for the reply to an RPC', endsByItself: true },
+    { ...waiting, task: 'handler', waits: 'in a select', endsByItself: false, ...ofHandler },
+  ];
+  const steps = [
+    { node: CLERK, told: 'boot' },
+    { node: CLERK, call: { method: 'get', args: 0 } },
+  ];
+  const run = runOf(steps, [], ['["a"]'], { original, goroutines });
+  const failure = { kind: 'safety', property: TEST_PASSES, evidence: [] };
+  expect(failureOfOriginal(failure, { run, code: {} }).kind).toBe(kind);
+});
+
+test.each([
   [
     'the leader’s refusal, although more followers time out',
     { key: 'k' },
