@@ -78,7 +78,7 @@ test('a student gets the public tests and nothing of the staff’s, and can pass
   `);
   succeed(TSC, handout);
   expect(succeed('labs list', handout)).not.toContain('late-requests');
-  expect(type('labs test views', handout)).toMatch(/^1: .*pb\.ts.* stub/s);
+  expect(type('labs test views', handout)).toMatch(/^1: .*not begun: start with the stubs that pb\.ts exports/);
   expect(type('labs selfcheck', handout)).toMatch(/^2: .*needs the folder pb.solution/);
 
   cpSync(join(cwd, 'pb', 'solution'), handout, { recursive: true });
