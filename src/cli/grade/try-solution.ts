@@ -49,6 +49,7 @@ export interface Trial {
 
 /** A solution as it has been read, with the tests that it has to pass. */
 interface TakenSolution {
+  path: string;
   code: Code;
   testIds: string[];
   /** True if it has just the files of the handout. */
@@ -71,7 +72,7 @@ export async function trySolutions(solutions: readonly Solution[], setting: Tria
   try {
     const taken: TakenSolution[] = [];
     for (const { path, testIds } of needed)
-      taken.push({ ...(await takeSolution(path, folder.path, setting)), testIds });
+      taken.push({ ...(await takeSolution(path, folder.path, setting)), path, testIds });
     const digest = taken.map(({ code }) => code.digest).join(' ');
     if (digest === setting.passedDigest) return undefined;
     const trials: Trial[] = [];
@@ -91,7 +92,7 @@ async function takeSolution(
   path: string,
   codeFolder: string,
   { spec, handout, sandbox }: TrialSetting,
-): Promise<Omit<TakenSolution, 'testIds'>> {
+): Promise<Omit<TakenSolution, 'path' | 'testIds'>> {
   const taken = await takeFiles(
     submissionAt(path),
     { entries: spec.entries, labs: entriesOf(courseOfSpec(spec)), codeFolder, sandbox, layout: handout?.layout },
@@ -115,7 +116,7 @@ async function takeSolution(
 
 async function trySolution(solution: TakenSolution, codeFolder: string, setting: TrialSetting): Promise<Trial> {
   const { spec, config, handout } = setting;
-  const { code, testIds, isHandout } = solution;
+  const { path, code, testIds, isHandout } = solution;
   const packages = config.packages === undefined ? undefined : packCoursePackages(config.packages);
   const passed = allowsCache({}) ? new PassedTests(spec, code, packages) : undefined;
   const earlierMs = testIds.map((id) => passed?.gradingMs(id));
@@ -128,7 +129,7 @@ async function trySolution(solution: TakenSolution, codeFolder: string, setting:
   takePackages(config, codeFolder, { keepsResults: false });
   const units = Object.values(solutionUnits(spec, code, due)).flat().length;
   const executor = await setting.executorIn(codeFolder);
-  console.error(`trying your solution: ${units} ${units === 1 ? 'run' : 'runs'}`);
+  console.error(`trying your solution ${shownPath(resolve(path))}: ${units} ${units === 1 ? 'run' : 'runs'}`);
   const progress = new GradeProgress({ units, settled: 0 }, await terminalSpinner());
   try {
     const onResult = (settled: number) => progress.onResult(settled);
