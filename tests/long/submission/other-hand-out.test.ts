@@ -33,7 +33,7 @@ async function stderrOf(cwd: string, ...args: string[]): Promise<string> {
 }
 
 describe.skipIf(!hasGo())('with its ports alone, labs test points to the handout’s own tests', () => {
-  test('for another signature, also below the lab that is tested', async () => {
+  test('for another signature, unless only the student’s own code calls that function', async () => {
     const src = laterHandout((src) => {
       for (const [file, from, to] of [
         ['raft1/raft.go', 'func Make(', 'func Make(name string, '],
@@ -48,7 +48,9 @@ describe.skipIf(!hasGo())('with its ports alone, labs test points to the handout
         at        raft1/raft.go:59
       hint:  if your handout is newer than labs, or from another course, run its own tests: \`labs test --course handout raft1\`. If you have changed a name, a parameter or a result yourself, change it back"
     `);
-    expect(await stderrOf(src, '4A')).toContain("the package 'raft1' differs from MIT’s handouts");
+    expect(await labs(['test', '4A/basic', '--seeds', '1', '--jobs', '1'], { cwd: src })).toMatchObject({
+      exitCode: 0,
+    });
   });
 
   test('for a package with another name', async () => {
