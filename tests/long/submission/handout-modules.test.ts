@@ -15,6 +15,8 @@ useOwnCache();
 
 const GRADE = ['grade', 'subs', '--out', 'run', '--jobs', '1'];
 const OFFLINE = { GOPROXY: 'off' };
+/** Students can read an autograder for Classroom 50, so it may have no hidden test. */
+const ALL_PUBLIC = configWith({ hidden: undefined });
 
 /** The module caches that have a host's modules. */
 function cachesOf(host: string): string[] {
@@ -30,6 +32,7 @@ describe.skipIf(!hasGo())('the modules of the staff’s go.mod', () => {
     const { files, env, solution, host } = courseWithModules();
     const cwd = folderWith({
       ...files,
+      ...ALL_PUBLIC,
       'subs/ann/kv/kv.go': solution,
       'subs/bob/kv/kv.go': kvFile(['example.invalid/other'], 'func Get() string { return other.Right }'),
       'subs/bob/go.mod': 'module example.edu/course\n\nrequire example.invalid/other v1.0.0\n',
@@ -64,7 +67,7 @@ describe.skipIf(!hasGo())('the modules of the staff’s go.mod', () => {
 
   test('are downloaded again if the cache is damaged', async () => {
     const { files, env, solution, host } = courseWithModules();
-    const cwd = folderWith({ ...files, 'subs/ann/kv/kv.go': solution });
+    const cwd = folderWith({ ...files, ...ALL_PUBLIC, 'subs/ann/kv/kv.go': solution });
     await labs(['export', 'classroom50', '--out', 'grader'], { cwd, env });
     const [cache] = cachesOf(host);
     const words = join(cache, host, 'assert@v1.0.0', 'words', 'words.go');
