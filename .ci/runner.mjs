@@ -59,7 +59,8 @@ export class Runner {
         const outcome = await runJob(job, this.#cwd);
         const hasPassed = this.#tally.add(job, outcome);
         allPassed &&= hasPassed;
-        onEnd?.(job, hasPassed);
+        // A job that was skipped fails no run, but it is still to be done.
+        onEnd?.(job, hasPassed && outcome.exitCode === 0);
         const time = outcome.cpuS === undefined ? '' : `  (${outcome.cpuS} s of CPU time)`;
         console.log(hasPassed ? `ok    ${job.name}${time}` : `FAIL  ${job.name}${time}\n${outcome.output}`);
       }
