@@ -127,7 +127,7 @@ test('the page of a majority attack shows the fork, and no chart', async () => {
   const page = join(folderWith({}), 'attack.html');
   await labs(['compare', 'bitcoin', '--faults', 'attacker-majority', '--html', page]);
   const text = readFileSync(page, 'utf8');
-  expect(text).toContain('<h1>Under this fault, bitcoin loses sequential consistency.</h1>');
+  expect(text).toContain('<h1>Under this fault, Bitcoin loses sequential consistency.</h1>');
   expect(text).toMatch(/abandoned, with \d+ payments/);
   expect(text).not.toContain('<canvas');
 });
