@@ -87,7 +87,7 @@ describe.skipIf(!HAS_SANDBOX)('whatever comes over the pipe is the submission’
         "operates on files that it does not have": "crashed: no uncaught error: server 0 crashed: the request 'rename' to a machine that has no such device",
         "returns from a call that nobody made": "crashed: no uncaught error: server 0 crashed: server 0 returned from call 77, which it was never given",
         "says that it has ended": "crashed: no uncaught error: server 0 crashed: the server exited with code 0",
-        "sends JSON too deep to handle": "crashed: no uncaught error: server 0 crashed: the node sent a value that is not JSON: "[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[["",
+        "sends JSON too deep to handle": "crashed: no uncaught error: server 0 crashed: the node sent a value that is nested more than 1500 deep",
         "sends arguments that are no JSON": "crashed: no uncaught error: server 0 crashed: the node sent a value that is not JSON: "{\\"term\\":"",
         "sends half a million effects": "crashed: no uncaught error: server 0 crashed: one step produced more than 200000 effects",
         "sends notes that are no JSON": "crashed: no uncaught error: server 0 crashed: the node sent a value that is not JSON: "boom"",

@@ -1,3 +1,5 @@
+import { isDeeper } from '../../../base/is-deeper.ts';
+
 /** The content of a message. @see Maelstrom's protocol.md */
 export interface Body {
   type?: unknown;
@@ -65,12 +67,6 @@ export function isInteger(value: unknown): boolean {
   return (
     Number.isSafeInteger(value) || (typeof value === 'string' && value.startsWith(LONG_NUMBER) && !value.includes('.'))
   );
-}
-
-function isDeeper(value: unknown, depth: number): boolean {
-  if (typeof value !== 'object' || value === null) return false;
-  const items = Array.isArray(value) ? value : Object.values(value);
-  return depth === 0 || items.some((item) => typeof item === 'object' && isDeeper(item, depth - 1));
 }
 
 /** JSON with the long numbers that {@link parseLine} has read. */
