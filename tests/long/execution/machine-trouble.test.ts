@@ -63,8 +63,12 @@ describe.runIf(process.platform === 'linux')('the trouble of the machine', () =>
   });
 
   describe.runIf(hasGo())('in Go', () => {
-    test.each([8_000_000, 32_000_000])('ulimit -v %i is named', (kilobytes) => {
-      const { status, said } = shell(`ulimit -v ${kilobytes}; labs ${IN_GO}`);
+    test('under a low ulimit -v, Node reserves no addresses for the servers, and they run', () => {
+      expect(shell(`ulimit -v 8000000; labs ${IN_GO}`)).toMatchObject({ status: 0 });
+    });
+
+    test('a ulimit -v that leaves addresses for only some servers is named', () => {
+      const { status, said } = shell(`ulimit -v 32000000; labs ${IN_GO}`);
       expect(status, said).toBe(3);
       expect(said).toContain('ulimit -v unlimited');
       expect(said).not.toMatch(/at fault|report this/);
