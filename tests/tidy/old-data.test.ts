@@ -30,6 +30,7 @@ test('the fixture of a release never changes', () => {
       "ef122b86: 104667ee22b99fa7cf5149b67b0eea58",
       "fcf94cb7: a2d9369f2115d4348eed116772432136",
       "ff4e6b4: ce96a209c16be66c81c7b4af5a3d4606",
+      "ff676368: 7bfad6bc57029931e0433278c6d3a7f7",
     ]
   `);
 });

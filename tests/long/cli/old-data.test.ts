@@ -71,6 +71,7 @@ describe.each([
   ['0.11.0', '382a837b'],
   ['0.11.0', '96e7d113'],
   ['0.12.0', '2ed78fb8'],
+  ['0.13.0', 'ff676368'],
 ])('%s at %s', (release, commit) => {
   test('its term has the same grades when it is reported again', async () => {
     const grades = () => readFileSync(join(folderAt(commit), 'term', 'grades.csv'), 'utf8');
@@ -101,6 +102,7 @@ test.each([
   ].map((commit) => `${commit}/own-tests`),
   ...['4d8786f9', '9ea96489', '96e7d113'].map((commit) => `${commit}/scenarios`),
   '2ed78fb8/own-lab',
+  'ff676368/own-lab',
 ])('a class with the staff’s tests, %s, has the same grades when it is reported again', async (cwd) => {
   const grades = () => readFileSync(join(folderAt(cwd), 'run', 'grades.csv'), 'utf8');
   const before = grades();
@@ -125,6 +127,7 @@ test.each([
   '382a837b',
   '96e7d113',
   '2ed78fb8',
+  'ff676368',
 ])('the commands, options and choices of %s are still there, or the changelog has the upgrade step', (version) => {
   const lines = readFileSync(join(folderAt(version), 'surface.txt'), 'utf8').match(/^labs .*/gm) ?? [];
   expect(lines.length).toBeGreaterThan(250);
