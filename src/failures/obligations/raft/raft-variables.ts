@@ -128,16 +128,20 @@ function spread<Item>(all: readonly Item[], most = SAMPLES): Item[] {
   return all.filter((_item, place) => (all.length - 1 - place) % Math.ceil(all.length / most) === 0);
 }
 
-/** The snapshot that a service hands to Raft in a step. A student's service tells only the length of its data. */
-export function snapshotTakenIn(
-  run: RecordedRun,
-  { call, observes }: RecordedStep,
-): { index: number; data: string | number } | undefined {
+type TakenSnapshot = { index: number; data: string | number };
+
+/** The snapshots that a service hands to Raft in a step. A student's service tells only the length of their data. */
+export function snapshotsTakenIn(run: RecordedRun, { call, observes = [] }: RecordedStep): TakenSnapshot[] {
   const args = call?.method === 'snapshot' ? run.value(call.args) : null;
-  if (Array.isArray(args)) return { index: Number(args[0]), data: bytesOf(String(args[1])) };
-  const value = observes?.findLast(({ topic }) => topic === 'snapshot')?.value;
-  if (value === undefined) return undefined;
-  return { index: numberIn(run.value(value), 'index'), data: numberIn(run.value(value), 'length') };
+  if (Array.isArray(args)) return [{ index: Number(args[0]), data: bytesOf(String(args[1])) }];
+  return observes
+    .filter(({ topic }) => topic === 'snapshot')
+    .map(({ value }) => ({ index: numberIn(run.value(value), 'index'), data: numberIn(run.value(value), 'length') }));
+}
+
+/** The last of them. */
+export function snapshotTakenIn(run: RecordedRun, step: RecordedStep): TakenSnapshot | undefined {
+  return snapshotsTakenIn(run, step).at(-1);
 }
 
 /** Go's bytes are escaped in the arguments of a call, but on a disk each of them is one character. */

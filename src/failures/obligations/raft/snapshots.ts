@@ -11,7 +11,14 @@ import { type RaftCall, raftCalls } from '../../record/raft-calls.ts';
 import { stateAt } from '../../record/saved-state.ts';
 import { asConsequence, consequence, type KeyEvent, mistake, seen, stepsOf } from '../obligation.ts';
 import { type Damage, damageBy } from './damage.ts';
-import { numberAt, raftVariables, snapshotTakenIn, valueAt, withVariables } from './raft-variables.ts';
+import {
+  numberAt,
+  raftVariables,
+  snapshotsTakenIn,
+  snapshotTakenIn,
+  valueAt,
+  withVariables,
+} from './raft-variables.ts';
 
 /** The saved snapshot of a server. */
 interface Disk {
@@ -38,8 +45,9 @@ export function* wrongSnapshots(run: RecordedRun): Generator<Damage> {
   const lastSteps = new Set(run.record.stops.map(({ node, event }) => stepsOf(run, node, 0, event).at(-1)?.event));
   for (const [step, variables] of withVariables(run)) {
     const { node, event, persists, installs = [] } = step;
-    const taken = snapshotTakenIn(run, step);
-    if (taken !== undefined) made.add(taken);
+    const snapshots = snapshotsTakenIn(run, step);
+    for (const snapshot of snapshots) made.add(snapshot);
+    const taken = snapshots.at(-1);
     const before = disks.get(node) ?? NO_DISK;
     // A server that stops within a step may have saved an earlier state than its variables show.
     const saved = stops.has(`${node} ${event}`) ? stateAt(run, node, event).snapshotIndex : undefined;
