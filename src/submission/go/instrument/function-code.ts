@@ -38,6 +38,8 @@ const LIBRARY = new RegExp(
 /** Of these only what the runtime does for them counts, such as reading a map. The rest of `reflect` has locks that nobody hears of. */
 const REFLECTION =
   /^reflect\.(Value\.(?!call)|__MapIter_|copyVal|packEface|valueInterface|map|typedslicecopy|Copy$|Append)/;
+/** These pass the lookup of `m[key]` on to another function, which then takes them for the reader of the map. */
+const LOOKUP = /^runtime\.mapaccess(1|2_fat)/;
 
 const LOWER_START = Buffer.of(OP.localGet, 1, OP.i32Const);
 const LOWER_END = [OP.i32Sub, OP.localTee, 1, OP.globalSet, 0];
@@ -91,7 +93,8 @@ export class FunctionCode {
     const isOwn = this.isCanary || candidates.some((list) => list.some(({ file }) => this.isOwnFile(file)));
     this.standsIn = this.isCanary || this.name.includes('.__labsCounter_.');
     this.isWatched = isOwn || this.standsIn || LIBRARY.test(this.name);
-    this.code = isOwn ? CODE.own : this.isWatched || REFLECTION.test(this.name) ? CODE.library : CODE.other;
+    const actsForCaller = this.isWatched || REFLECTION.test(this.name) || LOOKUP.test(this.name);
+    this.code = isOwn ? CODE.own : actsForCaller ? CODE.library : CODE.other;
   }
 
   /** Positions of the direct calls. */
