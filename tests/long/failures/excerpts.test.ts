@@ -43,7 +43,7 @@ describe.skipIf(!hasGo())('in WebAssembly', () => {
       ({ bug }) => bug === 'a snapshot is applied by a goroutine of its own',
     );
     const { folder } = planted({ solution: 'heartbeats', test: name, patches });
-    const report = await reportOf(folder, name, '--course', '2022', '--seeds', '2');
+    const report = await reportOf(folder, name, '--course', '2022');
     const [before, after] = report.split(/^Before that, another line has sent to the service:$/m);
     for (const side of [before, after]) expect(side, report).toMatch(/│ .*out <- /);
   });
