@@ -139,7 +139,7 @@ describe('a hang or a wrong result after labs has shifted a package counter', ()
     const repeat = unshifted === 'passed' ? PASSED : ended(unshifted);
     const run = await judgeRun(OURS, ended(status, {}, { hasShiftedCounters: true }), async () => repeat);
     expect(outcomeOf(run)).toBe(outcome);
-    expect(run.failure.message.includes('but not when labs leaves')).toBe(unshifted === 'passed');
+    expect(run.failure?.message.includes('but not when labs leaves')).toBe(unshifted === 'passed');
   });
 });
 
