@@ -27,7 +27,7 @@ import {
   seen,
   stepsOf,
 } from '../obligation.ts';
-import { lastName, raftVariables, slotOf, snapshotTakenIn, valueAt } from '../raft/raft-variables.ts';
+import { lastName, raftVariables, slotOf, snapshotsTakenIn, snapshotTakenIn, valueAt } from '../raft/raft-variables.ts';
 import { LOSSES } from '../raft/step-rules.ts';
 import { modelOf, overcountedMatch, tell } from '../raft/suspicions.ts';
 
@@ -242,7 +242,8 @@ function causeOfRefusal(run: RecordedRun, series: Series, refused: AnsweredCall)
 function hadSnapshot(run: RecordedRun, { from, sent }: AnsweredCall, index: number): boolean {
   return stepsOf(run, from).some(
     (step) =>
-      step.event < sent && [snapshotTakenIn(run, step), ...(step.installs ?? [])].some((each) => each?.index === index),
+      step.event < sent &&
+      [...snapshotsTakenIn(run, step), ...(step.installs ?? [])].some((each) => each.index === index),
   );
 }
 
