@@ -59,8 +59,9 @@ export class Runner {
         const outcome = await runJob(job, this.#cwd);
         const hasPassed = this.#tally.add(job, outcome);
         allPassed &&= hasPassed;
-        // A job that was skipped fails no run, but it is still to be done.
-        onEnd?.(job, hasPassed && outcome.exitCode === 0);
+        // A job that was skipped has no result, and is still to be done.
+        const isSkipped = hasPassed && outcome.exitCode !== 0;
+        if (!isSkipped) onEnd?.(job, hasPassed);
         const time = outcome.cpuS === undefined ? '' : `  (${outcome.cpuS} s of CPU time)`;
         console.log(hasPassed ? `ok    ${job.name}${time}` : `FAIL  ${job.name}${time}\n${outcome.output}`);
       }
