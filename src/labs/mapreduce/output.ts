@@ -7,7 +7,12 @@ import type { World } from '../../harness/world.ts';
 import { evidence, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import type { FileChange } from '../../testkit/lab-test/observations/job-output.ts';
 import type { Difference, Moment } from '../../testkit/lab-test/observations/job-state.ts';
-import { isOutputName, keyOf, outputsAmong, sortedLinesOf } from '../../testkit/lab-test/observations/output-files.ts';
+import {
+  isOutputName,
+  isUsualOutputName,
+  keyOf,
+  sortedLinesOf,
+} from '../../testkit/lab-test/observations/output-files.ts';
 import { cut } from '../../testkit/lab-test/observations/queries.ts';
 import type { OutputChanges } from './output-changes.ts';
 import type { TaskLog } from './task-log.ts';
@@ -31,6 +36,11 @@ export class JobOutput {
     this.#changes = changes;
     this.#files = files;
     this.expected = expected;
+  }
+
+  /** Is it an output file with a right name, by all that the job has done so far? */
+  has(name: string): boolean {
+    return this.#changes.publications.isOutput(name);
   }
 
   /** The output files, unfinished ones included: name → non-empty lines, sorted. */
@@ -95,7 +105,7 @@ export class JobOutput {
   }
 
   get #names(): string[] {
-    return outputsAmong(this.#files.names());
+    return this.#changes.publications.outputsAmong(this.#files.names());
   }
 
   #expectKeysApart(moment: Moment): void {
@@ -139,15 +149,16 @@ interface Publication {
 
 /**
  * Watches every output file from the rename that publishes it. No task may publish another output than the first time;
- * a slow worker publishes the same one again. It must observe the world after `files`, which carry an operation out.
+ * a slow worker publishes the same one again. It must observe the world after `files`, which carry an operation out, and
+ * after the output's changes.
  */
-export function watchPublished(world: World, files: SharedFolder): Observer {
+export function watchPublished(world: World, files: SharedFolder, output: JobOutput): Observer {
   const publications = new Map<string, Publication>();
 
   /** @throws PropertyViolated if the file has been published. */
   function expectUnpublished(name: string, node: SimNode, change: FileChange): void {
     const before = publications.get(name);
-    if (before === undefined) return;
+    if (before === undefined || !output.has(name)) return;
     const { worker, atMs, event, lines } = before;
     throw new PropertyViolated(stableOutput, {
       kind: 'file-changed',
@@ -164,7 +175,7 @@ export function watchPublished(world: World, files: SharedFolder): Observer {
   }
 
   function publish(worker: SimNode, name: string): void {
-    const text = isOutputName(name) ? files.read(name) : undefined;
+    const text = output.has(name) ? files.read(name) : undefined;
     if (text === undefined) return;
     const lines = sortedLinesOf(text);
     if (publications.get(name)?.lines.join('\n') !== lines.join('\n'))
@@ -182,7 +193,9 @@ export function watchPublished(world: World, files: SharedFolder): Observer {
       if ((operation === 'write' && at === undefined) || operation === 'remove')
         expectUnpublished(first, worker, { does: operation });
       if (operation !== 'rename') return;
-      if (second !== first) expectUnpublished(first, worker, { does: operation, to: cut(second) });
+      // A file that moves on from an unusual name to that of an output was only waiting to be published.
+      const wasWaiting = !isUsualOutputName(first) && isOutputName(second);
+      if (second !== first && !wasWaiting) expectUnpublished(first, worker, { does: operation, to: cut(second) });
       publish(worker, second);
     },
   };

@@ -204,9 +204,9 @@ test('an output that changes is told as what happened to the file', async () => 
   `);
 });
 
-test('a wrong line of the output comes with its file, and with the worker that wrote that file last', async () => {
+test('a wrong line of the output comes with its file, and blames no worker', async () => {
   const { noticed } = await playExample('M14');
-  expect(noticed[0].actual).toMatch(/\n'A \d+' is in mr-out-\d+; worker \d was the last to write that file, at \d+ ms/);
+  expect(noticed[0].actual).toMatch(/\n'A \d+' is in mr-out-\d+$/);
 });
 
 test('a failure tells the whole explanation', async () => {
@@ -279,7 +279,7 @@ test.each([
 test('a coordinator that is never done does not hide a wrong output', async () => {
   const changes = { ...NEVER_DONE, 'let i = 0; i < nMap': 'let i = 1; i < nMap' };
   expect(await failures(changes, ['mapreduce/partition'])).toEqual({
-    'mapreduce/partition': 'mapreduce.job-completion',
+    'mapreduce/partition': 'mapreduce.sequential-equivalence',
   });
 });
 

@@ -11,11 +11,12 @@ import {
   isNear,
   linesAt,
   type Moment,
+  publicationsAt,
   showDifference,
   showMoment,
 } from './job-state.ts';
 import { kind, type NodeName } from './kind.ts';
-import { isOutputName, keyOf, sortedLinesOf, TESTERS_FILES } from './output-files.ts';
+import { keyOf, sortedLinesOf, TESTERS_FILES } from './output-files.ts';
 import { cut, stepsOf } from './queries.ts';
 
 /** What a worker does to an output file that is complete. */
@@ -83,7 +84,7 @@ export const JOB_OUTPUT = {
   'stray-files': kind<{ moment: Moment; names: string[]; more: number; areOfStragglers: boolean }>({
     words: ({ moment, names, more, areOfStragglers }) => ({
       message: `stray files named like output files existed ${showMoment(moment)}`,
-      expected: 'every file whose name starts with mr-out is named mr-out-<number>, like mr-out-0',
+      expected: 'every file whose name starts with mr-out is the finished output of a reduce task, like mr-out-0',
       actual: names.join(', ') + (more > 0 ? ` and ${more} more` : ''),
       hint: areOfStragglers
         ? 'a slow worker can write its files after the others have finished the job and cleaned up. Give intermediate and temporary files names that do not begin with mr-out, such as mr-X-Y'
@@ -91,7 +92,8 @@ export const JOB_OUTPUT = {
     }),
     holdsIn({ moment, names, more }, run) {
       const all = [...filesAt(run, moment.event).keys()];
-      const stray = all.filter((name) => name.startsWith('mr-out') && !isOutputName(name));
+      const publications = publicationsAt(run, moment.event);
+      const stray = all.filter((name) => name.startsWith('mr-out') && !publications.isOutput(name));
       return (
         isMoment(run, moment) && stray.length >= names.length + more && names.every((name) => stray.includes(name))
       );

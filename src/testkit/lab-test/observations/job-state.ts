@@ -5,7 +5,7 @@ import { fileArguments, filesAt, type RecordedTask, tasksOf } from '../observed-
 import type { RecordedRun } from '../observed-run/recorded-run.ts';
 import type { RecordedStep } from '../observed-run/run-record.ts';
 import { type NodeName, seconds } from './kind.ts';
-import { outputsAmong, sortedLinesOf } from './output-files.ts';
+import { Publications, sortedLinesOf } from './output-files.ts';
 import { cut, isSameText, ROUNDING_MS, stepsOf } from './queries.ts';
 
 export const COORDINATOR = 'coordinator';
@@ -100,10 +100,23 @@ export function isUnmapped(run: RecordedRun, name: string, event: number): boole
   return callsFor(run, { task: 'map', name }).every(({ ended }) => (ended?.event ?? event) >= event);
 }
 
+export function publicationsAt(run: RecordedRun, event: number): Publications<number> {
+  const publications = new Publications<number>();
+  for (const { node, observes = [], requests = [] } of run.record.steps.slice(0, run.positionAt(event) + 1)) {
+    for (const { topic } of observes) publications.noteCall(node, topic);
+    for (const { operation, args } of requests) {
+      const [name = '', second = ''] = fileArguments(run, args);
+      publications.noteOperation(node, operation, name, second);
+    }
+  }
+  return publications;
+}
+
 /** The lines of the output at an event; undefined if the record leaves them in doubt. */
 export function linesAt(run: RecordedRun, event: number): string[] | undefined {
   const files = filesAt(run, event);
-  const texts = outputsAmong([...files.keys()]).map((name) => files.get(name));
+  const names = publicationsAt(run, event).outputsAmong([...files.keys()]);
+  const texts = names.map((name) => files.get(name));
   return texts.includes(undefined) ? undefined : sortedLinesOf(texts.join('\n'));
 }
 
@@ -125,12 +138,12 @@ export interface LastChange {
   atMs: number;
 }
 
+/** Whoever writes a file is rarely the cause of its wrong lines. So a worker is named only if it has undone another's work. */
 function showFile(file: NonNullable<Difference['file']>): string {
   const { name, node, does, atMs } = file.last;
-  const link =
-    'holds' in file
-      ? `'${file.holds.slice(0, SHOWN_CHARS)}' is in ${name}`
-      : `${file.reducer} reduced '${file.key.slice(0, SHOWN_CHARS)}', and then wrote ${name}`;
+  if ('holds' in file) return `'${file.holds.slice(0, SHOWN_CHARS)}' is in ${name}`;
+  const link = `${file.reducer} reduced '${file.key.slice(0, SHOWN_CHARS)}', and then wrote ${name}`;
+  if (does === 'write' && node === file.reducer) return link;
   const change = does === 'write' ? 'was the last to write' : 'removed';
   return `${link}; ${showProcess(node)} ${change} that file, at ${Math.round(atMs)} ms`;
 }
