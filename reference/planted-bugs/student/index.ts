@@ -164,10 +164,11 @@ export const UNTIL_2024: readonly StudentBug[] = [
   ),
   mistake(
     'temporary-output',
-    'mapreduce/crash-in-write',
+    'mapreduce/wc',
     /mr-out-\d{5}/,
     /temporary/,
     worker('"tmp-"+name+"-"', 'name'),
+    worker('os.Rename(', 'os.Link('),
   ),
   mistake(
     'other-folder',
