@@ -23,6 +23,8 @@ export function delaysMessages(variation: Variation): boolean {
 export class Holds {
   /** In the order of time. */
   readonly taken: TakenHold[] = [];
+  /** True if a woken goroutine may overtake its waker in the nodes that boot from now on. */
+  drawsOvertaking = false;
   /** By node: the time by which its holds so far have ended. */
   readonly #untilMs: number[] = [];
   readonly #variation: Variation;
@@ -40,8 +42,9 @@ export class Holds {
       const isOwn = (hold: Hold) => (hold.node ?? id) === id && (hold.incarnation ?? incarnation) === incarnation;
       return { list: holds.filter(isOwn) };
     }
-    if (!drawsHolds(this.#variation)) return undefined;
-    return { seed: bootSeed(`${seed}/holds/${strategy?.salt}/${spec.name}/${incarnation}`) };
+    const ofNode = `${spec.name}/${incarnation}`;
+    if (drawsHolds(this.#variation)) return { seed: bootSeed(`${seed}/holds/${strategy?.salt}/${ofNode}`) };
+    return this.drawsOvertaking ? { seed: bootSeed(`${seed}/overtaking/${ofNode}`), onlyOvertakes: true } : undefined;
   }
 
   /** Tells whether a goroutine of the node may be held now, or may have just gone on. */

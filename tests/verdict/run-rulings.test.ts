@@ -41,10 +41,10 @@ const REPEATS: [title: string, outcome: string, repeat: RunResult][] = [
   ['makes a call that labs lacks', LEFT_OPEN, LACKING_CALL],
   ['has a panic of ours', LEFT_OPEN, OUR_PANIC],
   ['has only a data race', EXCUSED, ended('failed', { property: NO_DATA_RACE })],
-  ['fails', 'failed', ended('failed')],
-  ['breaks another rule', 'failed by other-rule-without-fault', ended('failed', naming(electionSafety))],
-  ['crashes', 'failed', ended('crashed')],
-  ['hangs', 'failed', ended('timeout')],
+  ['fails', 'failed by repeat-counts', ended('failed')],
+  ['breaks another rule', 'failed by repeat-counts', ended('failed', naming(electionSafety))],
+  ['crashes', 'crashed by repeat-counts', ended('crashed')],
+  ['hangs', 'timeout by repeat-counts', ended('timeout')],
 ];
 
 describe('a failure under a fault that the course never has', () => {
@@ -118,45 +118,6 @@ describe('a hang under faults that its test has not declared', () => {
   });
 });
 
-const CRASH = ended('crashed', { stack: '    at MakeClerk (client.go:47)' }, { hasShiftedCounters: true });
-const OF_SHIFT = 'inconclusive by shifted-counter';
-
-const UNSHIFTED: [title: string, outcome: string, repeat: RunResult][] = [
-  ['passes', OF_SHIFT, PASSED],
-  ['fails a check', OF_SHIFT, ended('failed')],
-  ['crashes elsewhere', OF_SHIFT, ended('crashed', { stack: '    at apply (server.go:9)' })],
-  ['crashes in the same place', 'crashed', CRASH],
-];
-
-describe('a hang or a wrong result after labs has shifted a package counter', () => {
-  it.each([
-    ['failed', 'passed', OF_SHIFT],
-    ['timeout', 'passed', OF_SHIFT],
-    ['failed', 'inconclusive', OF_SHIFT],
-    ['failed', 'failed', 'failed'],
-    ['failed', 'timeout', 'failed'],
-  ] as const)('a run that has %s, and without the shift %s, is judged as %s', async (status, unshifted, outcome) => {
-    const repeat = unshifted === 'passed' ? PASSED : ended(unshifted);
-    const run = await judgeRun(OURS, ended(status, {}, { hasShiftedCounters: true }), async () => repeat);
-    expect(outcomeOf(run)).toBe(outcome);
-    expect(run.failure?.message.includes('but not when labs leaves')).toBe(unshifted === 'passed');
-  });
-});
-
-describe('a crash after labs has shifted a package counter', () => {
-  it.each(UNSHIFTED)('if the seed %s without the shift, is judged as %s', async (_, outcome, repeat) => {
-    const run = await judgeRun(OURS, CRASH, async ({ variation }) => {
-      expect(variation).toEqual({ keepsCounters: true });
-      return repeat;
-    });
-    expect(outcomeOf(run)).toBe(outcome);
-  });
-
-  it('is no pass in the search', async () => {
-    expect(outcomeOf(await judgeRun(SEARCH, CRASH, async () => PASSED))).toBe(OF_SHIFT);
-  });
-});
-
 const DELAYED = parseToken(COURSE, '2A/re-election@1~priorities.1');
 const OF_STAFF: PlannedRun = { test: originalTest(), seed: 1 };
 const OF_MIT: PlannedRun = { test: originalTest({}, { followsYear: true }), seed: 1 };
@@ -214,7 +175,7 @@ it.each(SINGLE_RUNS)('%s is judged as %s', async (_, outcome, plannedRun, run) =
 });
 
 it('every ruling on a run has a row', () => {
-  const outcomes = [...REPEATS, ...SECOND_WAITS, ...UNSHIFTED, ...SINGLE_RUNS].map(([, outcome]) => outcome);
+  const outcomes = [...REPEATS, ...SECOND_WAITS, ...SINGLE_RUNS].map(([, outcome]) => outcome);
   expect(withoutRow(RUN_RULINGS, outcomes)).toEqual([]);
 });
 

@@ -28,7 +28,7 @@ export interface UnitResult {
 }
 
 /** A run without what depends on the machine, and what no report shows. */
-export function asResult({ key }: Unit, { durationMs, courseRun, ...run }: RunResult): UnitResult {
+export function asResult({ key }: Unit, { durationMs, courseRun, repeatedWith: _, ...run }: RunResult): UnitResult {
   const { failure, findings } = run;
   const told = {
     failure: failure && stored(failure),

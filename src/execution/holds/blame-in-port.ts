@@ -36,6 +36,22 @@ export async function blameInPort(
   return { remark: remark({ kind: 'many-pauses', count: holds.length }) };
 }
 
+/**
+ * The same for a test in which woken goroutines overtake their wakers. Most of its failures have other causes, so there is no
+ * remark unless replays show that the order matters.
+ */
+export async function blameOvertaking(
+  holds: readonly TakenHold[],
+  replay: PortReplay,
+): Promise<{ holds?: readonly TakenHold[]; remark: Remark } | undefined> {
+  const blame = await blameHold(replaysOf(holds, replay));
+  if (blame.pause === undefined) return undefined;
+  const { kind, pause, inRun } = blame;
+  return kind === 'confirmed'
+    ? { holds: [inRun], remark: remark({ kind: 'decisive-overtaking', pause, inRun }) }
+    : { remark: remark({ kind: 'last-needed-overtaking', pause }) };
+}
+
 function replaysOf(taken: readonly TakenHold[], replay: PortReplay): Replays<TakenHold> {
   let workLeft = WORK_MAX;
   const play = async (holds: Hold[], seedOffset = 0) => {

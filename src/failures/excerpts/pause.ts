@@ -18,7 +18,7 @@ const VALUE_CHARS_MAX = 24;
 
 /** Tells whether replays have confirmed that one pause fails the test. The report's sentence then introduces the paused line. */
 export function hasDecisivePause({ failure: { remarks = [] } }: Known): boolean {
-  return remarks.some(({ kind }) => kind === 'decisive-pause');
+  return remarks.some(({ kind }) => kind === 'decisive-pause' || kind === 'decisive-overtaking');
 }
 
 /** The paused line. If the run has its statements, then also the fields of that function which changed during the pause. */

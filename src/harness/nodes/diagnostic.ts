@@ -41,9 +41,6 @@ export const LOADS_PLUGINS = 'loads-plugins';
 /** The notice of a server in Go in which a call of the test has not returned in time after `Kill`. */
 export const BLOCKS_AFTER_KILL = 'blocks-after-kill';
 
-/** The notice of a program in Go in which labs has moved a package counter, so that its ids are unique. */
-export const SHIFTED_COUNTER = 'shifted-counter';
-
 /** The level of the notes that are diagnostics. */
 const LEVEL = 'complaint';
 

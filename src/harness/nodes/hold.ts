@@ -37,8 +37,11 @@ export interface TakenHold extends Pause {
   event: number;
 }
 
-/** The holds of one incarnation of a node: drawn from a seed, or listed. */
-export type HoldPlan = { seed: string } | { list: readonly Hold[] };
+/**
+ * The holds of one incarnation of a node: drawn from a seed, or listed. With `onlyOvertakes`, each drawn hold
+ * lasts 0 ms, and lets a goroutine go first that the held one has just woken.
+ */
+export type HoldPlan = { seed: string; onlyOvertakes?: true } | { list: readonly Hold[] };
 
 /** The level of the notes that tell of a hold. */
 export const HOLD_LEVEL = 'hold';

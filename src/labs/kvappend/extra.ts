@@ -11,6 +11,7 @@ const WRITES = ['append', 'put'] as const;
 const ARRIVAL_MS = 20;
 
 tests.add('lost-replies', 'a write retried after a lost reply and another client’s write takes effect once', {
+  drawsOvertaking: true,
   property: oneAtATime,
   faults: ['the server’s replies lost, while requests still arrive'],
   minimum: { operations: 16, faults: { cut: 8 } },

@@ -55,6 +55,7 @@ export function defineTest<LabScenario>(lab: Lab<LabScenario>, definition: Named
     ...(goNameIn && { goNameIn }),
     ...(since !== undefined && { since }),
     ...(holdRuns !== undefined && { holdRuns }),
+    ...(definition.drawsOvertaking && { drawsOvertaking: true }),
     ...(definition.alsoAbout && { alsoAbout: definition.alsoAbout }),
     ...(definition.isLong && { isLong: true }),
     ...(definition.shortRuns && { shortRuns: definition.shortRuns }),

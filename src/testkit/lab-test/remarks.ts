@@ -69,6 +69,12 @@ function failsIf(pause: Pause): string {
   return `the test fails if a goroutine pauses ${durationOf(pause)}`;
 }
 
+const FAILS_IF_OVERTAKEN = 'the test fails if a goroutine that has just been woken runs';
+
+function gapOf({ hold: { at }, after }: Pause): string {
+  return after === '' || after === at ? `before ${at}` : `between ${after} and ${at}`;
+}
+
 /** A place in a stack begins with the module's name, which does not matter. */
 function stackOf({ hold, goroutine, inside = 'the statement' }: Pause): string {
   return `goroutine ${goroutine} was paused\n    at ${inside} (module/${hold.at})`;
@@ -129,8 +135,8 @@ const REMARKS = {
 
   // Rulings. `failure` is the message of a repeat.
   'waived-in-vain': () => ({ text: 'your course has waived this rule, but the test could not go on' }),
-  'fails-without-unusual-faults': ({ failure }: { failure: string }) => ({
-    text: `without the unusual faults, the test fails too: ${failure}`,
+  'without-unusual-faults': ({ faults }: { faults: string }) => ({
+    text: `this run leaves out faults that your course does not demand; with them, ${faults}`,
   }),
   'goes-on-after-faults': () => ({ text: 'the code went on once labs had ended the faults' }),
   'fails-after-faults': ({ faults, failure }: { faults: string; failure: string }) => ({
@@ -162,6 +168,16 @@ const REMARKS = {
     usualCauses: GAP_CAUSES,
     stack: stackOf(pause),
     pause: inRun,
+  }),
+  'decisive-overtaking': ({ pause, inRun }: { pause: Pause; inRun: Pause }) => ({
+    text: `${FAILS_IF_OVERTAKEN} ${gapOf(pause)}; the same seed passes in Go’s usual order, in which the waker goes on first`,
+    heading: `${FAILS_IF_OVERTAKEN} ${pause.after === '' ? 'before' : `between ${pause.after} and`} this line`,
+    usualCauses: 'a goroutine announces something, with a send for example, before it has stored it',
+    stack: stackOf(pause),
+    pause: inRun,
+  }),
+  'last-needed-overtaking': ({ pause }: { pause: Pause }) => ({
+    text: `labs let a goroutine that had just been woken run ${gapOf(pause)}; with Go’s usual order from there on, the run passes`,
   }),
   'last-needed-pause': ({ pause, node }: { pause: Pause; node: NodeName | undefined }) => ({
     text: `labs has paused a goroutine${node === undefined ? '' : ` of ${node}`} ${durationOf(pause)} before ${pause.hold.at}; without this pause and the later ones, the run passes`,

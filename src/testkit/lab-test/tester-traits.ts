@@ -72,9 +72,9 @@ const TOLD = [
   'skipsOldCommands',
 ] as const;
 
-/** A bit for each of these in which a year differs from 2022, and then one for a variation's `keepsCounters`. */
-export function traitBits(year?: number, keepsCounters = false): number {
+/** A bit for each of these in which a year differs from 2022, and then one for a lab whose clerks share no counters. */
+export function traitBits(year?: number, isolatesClerks = false): number {
   const [own, usual] = [testerTraits(year), testerTraits(2022)];
-  const flags = [...TOLD.map((name) => own[name] !== usual[name]), keepsCounters];
+  const flags = [...TOLD.map((name) => own[name] !== usual[name]), isolatesClerks];
   return flags.reduce((bits, flag, place) => bits | (Number(flag) << place), 0);
 }

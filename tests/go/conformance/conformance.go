@@ -13,6 +13,7 @@ func Observe() {
 	Process(say)
 	Clocks(say)
 	Goroutines(say)
+	Order(say)
 	Files(say)
 	Sockets(say)
 }

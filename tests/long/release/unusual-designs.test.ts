@@ -30,23 +30,6 @@ const WITHHELD_NO_OPS: Changes = {
   'raft/raft.go': ['rf.lastApplied++', 'rf.lastApplied++\nif rf.log.at(rf.lastApplied).Command == nil {\ncontinue\n}'],
 };
 
-/** Each server takes a number from a counter, and panics unless the condition holds. */
-const withNumberedServers = (condition: string): Changes => ({
-  'kvraft/number.go': `package kvraft
-
-var next int
-
-func takeNumber() int { next++; return next }
-
-func check(number int) {
-	if !(${condition}) {
-		panic("invalid number")
-	}
-}
-`,
-  'kvraft/server.go': ['replica := rsm.', 'check(takeNumber())\nreplica := rsm.'],
-});
-
 describe.skipIf(!hasGo())('an unusual design in Go', () => {
   test.each([
     ['until 2024', 'raft', '2022'],
@@ -91,13 +74,5 @@ var _ interface{ Call(string, interface{}, interface{}) bool } = &labrpc.ClientE
     const src = changedReference(withOtherMake('struct{ *raft.Persister }{persister}'));
     const { status, failure } = await resultIn(src, ['3B/snapshot-rpc']);
     expect([status, failure?.message]).toEqual(['inconclusive', expect.stringContaining('another kind of Persister')]);
-  });
-
-  test.each([
-    ['has no verdict if it crashes only with our large ids', 'number < 1024', 'inconclusive'],
-    ['fails if it crashes with its own ids, too', 'number < 0', 'crashed'],
-  ])('%s', async (_, condition, expected) => {
-    const { status, failure } = await resultIn(changedReference(withNumberedServers(condition)), ['3A/basic']);
-    expect([status, failure?.message]).toEqual([expected, expect.stringContaining('invalid number')]);
   });
 });

@@ -2,8 +2,11 @@ import { NOTICE_LEVEL } from '../diagnostic.ts';
 import { HOLD_LEVEL } from '../hold.ts';
 import { READING_LEVEL } from '../variables/reading.ts';
 
-/** Begins a line that is a note of the student (`src/sdk/go/tester1/annotate.go`), a hold, a notice or a reading. */
+/** Begins a line that is a note of the student (`src/sdk/go/tester1/annotate.go`), a hold, a counter, a notice or a reading. */
 const MARK = '\u0001';
+
+/** The level of the line with which a program tells of a package counter (`shared-counters.ts`). */
+export const COUNTER_LEVEL = 'counter';
 
 export function consoleLine(level: string, text: string): string {
   return `${MARK}${level} ${text}`;
@@ -13,7 +16,7 @@ export function consoleLine(level: string, text: string): string {
 export function readConsoleLine(line: string): { level: string; text: string } {
   const level =
     line.startsWith(MARK) &&
-    ['note', HOLD_LEVEL, NOTICE_LEVEL, READING_LEVEL].find((name) => line.startsWith(`${MARK}${name} `));
+    ['note', COUNTER_LEVEL, HOLD_LEVEL, NOTICE_LEVEL, READING_LEVEL].find((name) => line.startsWith(`${MARK}${name} `));
   return level ? { level, text: line.slice(level.length + 2) } : { level: 'log', text: line };
 }
 

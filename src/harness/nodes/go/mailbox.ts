@@ -1,5 +1,4 @@
 import { RandomStream } from '../../../base/random.ts';
-import { NOTICE_LEVEL, SHIFTED_COUNTER } from '../diagnostic.ts';
 import { NOTE } from '../effects/format.ts';
 import type { GoInstance } from './go-instance.ts';
 
@@ -49,8 +48,6 @@ export const FIELD = {
   traits: 23,
   /** 1: the program shows its state to invariants. */
   showsState: 24,
-  /** 1: the program has moved a package counter into a range of its own, and the host has not yet told of it. */
-  isShifted: 25,
 } as const;
 
 /** Fields of the mailbox have eight bytes, of which the lower four are used. */
@@ -103,13 +100,6 @@ export class Mailbox {
     if (d !== '') this.#instance.bytes.write(d, at + c.length, d.length, 'latin1');
   }
 
-  /** The note that the program has moved a package counter; empty if it has not done so since the last call. */
-  takeShiftNotice(): string {
-    if (this.read(FIELD.isShifted) === 0) return '';
-    this.write(FIELD.isShifted, 0);
-    return `${NOTE.log}0\t${NOTICE_LEVEL}\t${JSON.stringify(SHIFTED_COUNTER)}\n`;
-  }
-
   /**
    * The notes for the places that the program has written down in a step (`src/sdk/go/node/places.go`).
    *
@@ -144,7 +134,7 @@ export const HOST_EVENT = {
   frames: 23,
   /** Asks who has and wants which lock, and for a loop that never pauses. */
   stall: 24,
-  /** a: the number of the copy, b: a seed. The program is a copy now, in which the event's node goes on alone. */
+  /** b: a seed. The program is a copy now, in which the event's node goes on alone. */
   apart: 25,
   /** a: the number of a case. Runs it in `src/sdk/go/canary`. */
   canary: 26,

@@ -15,6 +15,7 @@ const DEAF_MS = [5, 80] as const;
 const PAUSE_MS = [5, 40] as const;
 
 tests.add('lock-lost-replies', 'lock: acquiring and releasing work when replies are lost', {
+  drawsOvertaking: true,
   property: mutualExclusion,
   hint: 'ErrMaybe from a put is taken for success or for failure, without reading the key again to see who holds the lock',
   faults: ['the server’s replies lost for one client after another, while requests still arrive'],

@@ -10,8 +10,8 @@ import (
 )
 
 // In a run with holds, a goroutine that has no lock can be held at a site: a statement that src/sdk/go/prepare/holds.go
-// has marked. The holds are drawn (hold-draws.go) or listed by the host (hold-list.go). A list of the holds that were
-// drawn gives the same run, so both ways take the same memory: the moment of a garbage collection is a part of a run.
+// has marked. The holds are drawn (hold-draws.go, overtaking.go) or listed by the host (hold-list.go). A list of the
+// drawn holds gives the same run, so both ways take the same memory: the moment of a garbage collection is a part of a run.
 
 // A hold of 0 ms lasts until the other goroutines wait.
 type hold struct {
@@ -30,6 +30,8 @@ type holder struct {
 	draws holdDraws
 	list  holdList
 	count int
+	// The only holds that are drawn are those of overtaking.go.
+	onlyOvertakes bool
 	// The locks that goroutines have now.
 	locks     [128]ownedLock
 	lockCount int
@@ -63,8 +65,9 @@ var (
 )
 
 // planHolds takes the plan of the node that boots next, or goes on alone next. seed 0: the holds are those of the list.
-func planHolds(seed int, list []byte) {
+func planHolds(seed int, onlyOvertakes bool, list []byte) {
 	holds = new(holder)
+	holds.onlyOvertakes = onlyOvertakes
 	holds.draws.begin(uint64(seed))
 	holds.list.read(list)
 }
@@ -79,7 +82,8 @@ func beginHolds() {
 func At(site string) {
 	if isHolding {
 		holds.pass(site)
-	} else if StartsLate {
+	}
+	if StartsLate {
 		mayStartLate()
 	}
 }
@@ -109,6 +113,9 @@ func (h *holder) pass(site string) {
 }
 
 func (h *holder) choose(from, site string, skipped int64) (hold, bool) {
+	if h.onlyOvertakes {
+		return hold{}, h.draws.isOvertaken(from, site)
+	}
 	if h.draws.state != 0 {
 		return h.draws.next(from, site)
 	}

@@ -6,8 +6,8 @@ import (
 	"time"
 )
 
-// Usually a goroutine runs until it waits, or until it has sent to a channel. In a test that draws the order, the seed
-// chooses among other orders that a real machine has, too:
+// Usually a goroutine runs until it waits, even if it has woken another one. That is plain Go's usual order, too
+// (tests/go/conformance/order.go). In a run that draws the order, the seed chooses among others that a real machine has:
 //   - After a send, either the sender or the receiver goes on first.
 //   - Before a Lock, other goroutines may run.
 //   - Between an Unlock and the next Lock of the same mutex, a moment may pass, in which messages arrive.
@@ -37,16 +37,15 @@ func draw(count uint64) uint64 {
 
 func oneIn(count uint64) bool { return draw(count) == 0 }
 
-// Yield is put behind every send that can block: the receiver goes on at once, as on a machine with more than one core.
+// Yield is put behind every send that can block.
 func Yield() {
 	stayBehind()
-	if box.drawsOrder == 0 || oneIn(2) {
+	if box.drawsOrder != 0 && oneIn(2) {
 		runtime.Gosched()
 	}
 }
 
-// Offered is put behind a send in a select with a default. The sender goes on: a real receiver needs microseconds to
-// wake up, and misses what is offered meanwhile.
+// Offered is put behind a send in a select with a default. Such a sender has not waited for its receiver.
 func Offered() {
 	if box.drawsOrder != 0 {
 		Yield()

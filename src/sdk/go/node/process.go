@@ -35,15 +35,6 @@ func shareGenerators() {
 	rand.LabsSourceOffset, rand.LabsIsSeeded = first.seed, false
 }
 
-// IDCounter takes the address of a package variable that gives out ids. These are unique in the course's one process, so each
-// start of a server continues from a range of its own, beyond those of the clerks and of its earlier starts.
-func IDCounter(variable interface{}) {
-	const clerkRanges, nodesMax = 2000, 1000
-	if isOfTester && box.isMaker == 0 && !HasOwnProcesses.Holds() {
-		advance(variable, (clerkRanges+int(box.now)*nodesMax+first.node.id)*counterRange)
-	}
-}
-
 // leaveSeed moves a newly seeded global generator on, as the draws of the other servers would have done.
 func leaveSeed() {
 	if isOfTester && rand.LabsIsSeeded {
@@ -60,4 +51,5 @@ func leaveSeed() {
 func endInitialization() {
 	rand.LabsSourceOffset = 0
 	leaveSeed()
+	shareCounters()
 }

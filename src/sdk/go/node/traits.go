@@ -20,7 +20,7 @@ const (
 	ReadsApplyChEarly
 	InstallsWithoutAsking
 	SkipsOldCommands
-	KeepsCounters
+	IsolatesClerks
 )
 
 // Holds may already be asked while the submission's packages are initialized.

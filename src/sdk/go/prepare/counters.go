@@ -1,6 +1,7 @@
 package main
 
 import (
+	"fmt"
 	"go/ast"
 	"regexp"
 	"strings"
@@ -12,18 +13,16 @@ const (
 	countsThings = `[^.\w]NAME\s*(--|-=|\.Add\(-)|&NAME,\s*-|\[NAME\b|<=?\s*NAME\b`
 )
 
-// registerCounters tells our package node of the file's variables from which the package takes ids (node/apart.go).
-func (e *editor) registerCounters(file *ast.File, k *pkg) {
+// registerCounters tells our package node of the file's variables from which the package takes ids (node/counters.go).
+func (e *editor) registerCounters(file *ast.File, folder string, k *pkg) {
 	has := func(pattern string, name *ast.Ident) bool {
 		return regexp.MustCompile(strings.ReplaceAll(pattern, "NAME", name.Name)).Match(piecesWith(k.text, '{', name.Name))
 	}
 	for _, decl := range file.Decls {
 		for _, name := range declaredIn(decl) {
 			if has(countsUp, name) && !has(countsThings, name) {
-				e.insert(decl.End(), "; func init() { labsnode.Counter(&"+name.Name+") }")
-				if k.usesOf(name.Name).givesIDs() {
-					e.insert(decl.End(), "; func init() { labsnode.IDCounter(&"+name.Name+") }")
-				}
+				call := fmt.Sprintf("Counter(%q, &%s, %t)", folder+"."+name.Name, name.Name, k.usesOf(name.Name).givesIDs())
+				e.insert(decl.End(), "; func init() { labsnode."+call+" }")
 			}
 		}
 	}

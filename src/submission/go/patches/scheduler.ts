@@ -11,7 +11,10 @@ const POLLING = [
   ['os/file.go', 'LabsPolls', ['File.Write']],
 ] as const;
 
-/** The library counts what takes time in a loop, lets goroutines contend for a lock, and can renumber a goroutine. */
+/**
+ * The library counts what takes time in a loop, lets goroutines contend for a lock, notes who has woken a goroutine, and can
+ * renumber a goroutine.
+ */
 export function scheduler(library: GoLibrary): void {
   for (const [file, counter, names] of POLLING) for (const name of names) library.prepend(file, name, `${counter}++`);
   for (const file of ['sync/mutex.go', 'time/time.go', 'os/file.go']) library.append(file, 'var LabsPolls int');
@@ -23,9 +26,16 @@ export function scheduler(library: GoLibrary): void {
     library.prepend(file, unlock, 'if LabsHeld > 0 { LabsHeld-- }');
   }
   library.append('sync/mutex.go', 'var LabsContend func()\nvar LabsHeld int');
+  library.prepend(
+    'runtime/proc.go',
+    'runqput',
+    'labsWaker = 0; if waker := getg().m.curg; waker != nil { labsWaker = uint64(waker.goid) }',
+  );
   library.append(
     'runtime/proc.go',
     `var labsPolls int
+
+var labsWaker uint64
 
 var labsRenumber = func() { getg().goid = sched.goidgen.Add(1) }`,
   );
