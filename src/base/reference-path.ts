@@ -16,7 +16,8 @@ export function findReference(...parts: string[]): string | undefined {
 export function referencePath(...parts: string[]): string {
   const path = findReference(...parts);
   if (path !== undefined) return path;
-  throw new LabsError('no-reference', 'this command needs the labs’ reference solutions, which are not installed', {
+  const what = parts.includes('systems') ? 'the lectures’ systems' : 'the labs’ reference solutions';
+  throw new LabsError('no-reference', `this command needs ${what}, which are not installed`, {
     hint: 'they are the package labs-reference, for the staff of a course: install it beside labs (docs/install.md)',
   });
 }

@@ -9,7 +9,7 @@ const TARGETS = [
   /\b(?:src|srcset|href)\s*=\s*(?:"([^"]+)"|'([^']+)')/gi,
 ];
 const CODE = /^ *(```|~~~)[\s\S]*?^ *\1|`[^`\n]+`/gm;
-const PICTURE = /\.(png|jpe?g|gif|svg|webp|avif|bmp|pdf)$/i;
+export const PICTURE = /\.(png|jpe?g|gif|svg|webp|avif|bmp|pdf)$/i;
 /** An address with a scheme, or a path from the top of some site. */
 const ELSEWHERE = /^([a-z][a-z\d+.-]*:|\/)/i;
 

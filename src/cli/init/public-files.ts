@@ -1,7 +1,7 @@
 // The files of a lecturer's lab that students get, apart from its stubs.
 
 import { cpSync, existsSync, readFileSync } from 'node:fs';
-import { basename, dirname, join, relative, resolve, sep } from 'node:path';
+import { dirname, join, relative, resolve, sep } from 'node:path';
 import { build, type Plugin } from 'esbuild';
 import { LabsError } from '../../base/errors.ts';
 import { realPath, shownPath } from '../../base/paths.ts';
@@ -10,7 +10,7 @@ import { SOLVED_MARK } from '../../plan/scenarios/solved-mark.ts';
 import { orNothing } from '../../submission/or-nothing.ts';
 import { picturesOf } from './pictures-of.ts';
 
-const FOR_STAFF = /(^|\/)(solution\/|(bugs\.json|hidden\.ts)$)/i;
+export const FOR_STAFF = /(^|\/)(solution\/|(bugs\.json|hidden\.ts)$)/i;
 
 /** The bundler passes over imports of types, but the student's editor needs those files, too. */
 const WITH_TYPES: Plugin = {
@@ -26,8 +26,8 @@ const WITH_TYPES: Plugin = {
   },
 };
 
-/** Copies what students get of a lab, and returns the name of its folder. */
-export async function copyPublicFiles(draft: string, given: string): Promise<string> {
+/** Copies what students get of a lab, and returns the paths of the originals. */
+export async function copyPublicFiles(draft: string, given: string): Promise<string[]> {
   const missing = ['lab.ts', 'instructions.md'].find((name) => !existsSync(join(given, name)));
   if (missing !== undefined) {
     throw new LabsError('bad-option', `--lab expects the folder of a lab, but there is no ${join(given, missing)}`, {
@@ -36,6 +36,7 @@ export async function copyPublicFiles(draft: string, given: string): Promise<str
   }
   const lab = realPath(given);
   const top = dirname(lab);
+  const copied: string[] = [];
   const copy = (path: string, { need, hint }: { need: string; hint: string }): void => {
     const name = relative(top, path).replaceAll(sep, '/');
     // A link may have a harmless name.
@@ -45,6 +46,7 @@ export async function copyPublicFiles(draft: string, given: string): Promise<str
       throw new LabsError('bad-option', `${need} ${shownPath(path)}, which ${reason}`, { hint });
     }
     cpSync(path, join(draft, name), { dereference: true });
+    copied.push(path);
   };
   const ofImports = {
     need: `${join(given, 'lab.ts')} imports`,
@@ -63,7 +65,7 @@ export async function copyPublicFiles(draft: string, given: string): Promise<str
     'warning',
     lost.map((path) => `${ofPage.need} ${shownPath(path)}, but there is no such file`),
   );
-  return basename(lab);
+  return copied;
 }
 
 /** The paths of these files in a workspace's copy of a lab, as far as they can be told after a student's edits. */

@@ -1,6 +1,8 @@
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { packagePath } from '../../base/package-path.ts';
+import { realPath } from '../../base/paths.ts';
+import { writeWhole } from '../../base/write-whole.ts';
 import type { Course, Part } from '../../labs/courses/course.ts';
 import { LABS, PARTS } from '../../labs/registry.ts';
 import { packTool } from '../pack-tool.ts';
@@ -13,6 +15,9 @@ const SDK_MODULES = [
   'lab',
   ...LABS.flatMap(({ entries }) => entries.map(({ name }) => name)),
 ];
+
+/** The place of a workspace's copy of `labs`. */
+export const TOOL = '.labs/labs.tgz';
 
 export function copyTemplate(name: string, folder: string): void {
   const template = packagePath('templates', name);
@@ -27,7 +32,7 @@ export function copyTemplate(name: string, folder: string): void {
  */
 export function addTool(folder: string, leftOut: Parameters<typeof packTool>[0] = {}): void {
   mkdirSync(join(folder, '.labs'));
-  writeFileSync(join(folder, '.labs', 'labs.tgz'), packTool(leftOut));
+  writeFileSync(join(folder, TOOL), packTool(leftOut));
 }
 
 /** With its code and a package.json, the folder of the types is also the package `labs`, which the student's own tests import. */
@@ -68,7 +73,7 @@ export function excludeStubs(workspace: string): void {
 
 function edit(path: string, change: (text: string) => string): void {
   const text = existsSync(path) ? readFileSync(path, 'utf8') : undefined;
-  if (text !== undefined && change(text) !== text) writeFileSync(path, change(text));
+  if (text !== undefined && change(text) !== text) writeWhole(realPath(path), change(text));
 }
 
 const TEST_FILE_START = `// The labs' tests and your scenarios, for Vitest. Run \`npm install\` once, and then \`npx vitest\`.

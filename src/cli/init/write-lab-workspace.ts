@@ -47,12 +47,14 @@ export async function writeLabWorkspace(
   else requireRoom(folder);
   if (!existing && options.course !== undefined) courseToWrite(options);
   const staged = temporaryFolder('labs-init-');
-  for (const lab of labFolders) await copyPublicFiles(staged, lab);
+  const copied = new Map<string, string[]>();
+  for (const lab of labFolders) copied.set(realPath(lab), await copyPublicFiles(staged, lab));
   const labs: GivenLab[] = [];
-  for (const lab of new Set(labFolders.map(realPath))) {
+  for (const [lab, publicFiles] of copied) {
     if (existing) refuseStaffFiles(lab, existing.folder);
     const files = await checkBeforeHandout(lab, options.configPath, existing?.folder);
-    labs.push({ folder: lab, declared: known(files[0]?.lab, 'definition of the lab'), solvedMark: solvedMark(files) });
+    const declared = known(files[0]?.lab, 'definition of the lab');
+    labs.push({ folder: lab, declared, publicFiles, solvedMark: solvedMark(files) });
   }
   const { course, told, added } = await (existing
     ? addLabs(existing, labs, staged)

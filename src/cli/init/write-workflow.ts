@@ -8,8 +8,7 @@ import { CONFIG_NAME } from '../../config/config-name.ts';
 import { begunParts } from '../ci/begun-parts.ts';
 import { packTool } from '../pack-tool.ts';
 import { workflowFor } from './workflow-for.ts';
-
-const ARCHIVE = '.labs/labs.tgz';
+import { TOOL } from './workspace-files.ts';
 
 /**
  * Adds a workspace's workflow to a repository that already has code, with the copy of `labs` and the config that it needs. A file
@@ -26,7 +25,7 @@ export function writeWorkflow(folder: string, course: string | undefined): strin
   const config = { version: 1, course, ci: { parts: parts.length > 0 ? parts : ['raft/election'] } };
   const files = Object.entries({
     [workflow.name]: () => workflow.text,
-    [ARCHIVE]: packTool,
+    [TOOL]: packTool,
     [CONFIG_NAME]: () => `${JSON.stringify(config, null, 2)}\n`,
   }).map(([name, content]) => ({ path: shownPath(join(realPath(folder), name)), name, content }));
   for (const { path } of files) makeFolder(dirname(path), 'the workflow needs this folder');
@@ -35,9 +34,9 @@ export function writeWorkflow(folder: string, course: string | undefined): strin
   const names = added.map(({ name }) => name);
   const lines = files.map((file) => (added.includes(file) ? `Wrote ${file.path}` : `Kept the existing ${file.path}`));
   if (names.includes(workflow.name)) lines.push('', `The workflow’s status check is called ${workflow.check}.`);
-  if (names.includes(workflow.name) && !names.includes(ARCHIVE))
+  if (names.includes(workflow.name) && !names.includes(TOOL))
     lines.push(
-      `If ${ARCHIVE} is older than this labs, delete it and repeat this command: the workflow needs its installer.`,
+      `If ${TOOL} is older than this labs, delete it and repeat this command: the workflow needs its installer.`,
     );
   if (names.includes(CONFIG_NAME))
     lines.push('', `The config requires ${config.ci.parts.join(', ')}. Keep only finished parts under "ci".`);

@@ -64,6 +64,7 @@ test('a student gets the public tests and nothing of the staff’s, and can pass
       "grading.config.json",
       "labs.test.ts",
       "package.json",
+      "pb/.handed-out",
       "pb/.solved",
       "pb/instructions.md",
       "pb/lab.ts",

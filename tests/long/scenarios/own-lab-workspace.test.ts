@@ -1,7 +1,10 @@
+import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { filesBelow } from '../../../src/base/files-below.ts';
+import { orNothing } from '../../../src/submission/or-nothing.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith } from '../../cli/labs.ts';
 
@@ -51,10 +54,13 @@ test('renewing replaces a broken test, and leaves code, removed stubs and the co
   const { stdout } = await labs(['init', '.', '--lab', '../one'], { cwd: mine });
   expect(stdout.split('\n\n')[0]).toMatchInlineSnapshot(`
     "Renewed the tests and the instructions of one.
+    Saved the old one/lab.ts as one/lab.ts.mine, because it may have your work.
+    Saved the old one/stubs/one.ts as one/stubs/one.ts.mine, because it may have your work.
     Your one.ts is unchanged: compare it with the new stub one/stubs/one.ts."
   `);
   expect(contentsOf(mine)).toMatchObject({
     ...before,
+    'one/lab.ts.mine': 'broken(',
     'one/stubs/one.ts': 'export function makeServer(env) {}\n',
     'helper.ts': 'export {};\n',
   });
@@ -62,6 +68,116 @@ test('renewing replaces a broken test, and leaves code, removed stubs and the co
   const renewed = contentsOf(mine);
   expect((await init('mine --lab one')).stdout).toMatch(/^The lab one is up to date\.\n\n/);
   expect(contentsOf(mine)).toEqual(renewed);
+});
+
+const PLACES = [
+  'lab.ts',
+  'instructions.md',
+  'helpers.ts',
+  'lib',
+  'lib/ids.ts',
+  'plan.svg',
+  'stubs/one.ts',
+  'lab.ts.mine',
+];
+const step = fc.oneof(
+  fc.record({
+    student: fc.constantFrom('edits', 'links', 'deletes', 'commits on Windows'),
+    place: fc.constantFrom(...PLACES),
+  }),
+  fc.record({ student: fc.constantFrom('loses the record', 'renews from the own copy') }),
+  fc.record({ imports: fc.subarray(['helpers.ts', 'lib/ids.ts']), hasPicture: fc.boolean() }),
+);
+
+test('whatever a student and a lecturer do in turns, renewing keeps all work, and says where', async () => {
+  const property = fc.asyncProperty(fc.array(step, { minLength: 4, maxLength: 8 }), async (steps) => {
+    const { cwd, mine, init } = course({});
+    const lab = join(mine, 'one');
+    await init('mine --lab one');
+    const placesOf = (work: string) =>
+      Object.entries(contentsOf(mine)).flatMap(([path, text]) => (text.includes(work) ? path : []));
+    const works: string[] = [];
+    for (const [turn, each] of [...steps, { imports: ['helpers.ts'], hasPicture: true }].entries()) {
+      if ('place' in each) {
+        const [path, work] = [join(lab, each.place), `// Work ${turn}.`];
+        const text = orNothing(() => readFileSync(path, 'utf8')) ?? '';
+        orNothing(() => {
+          mkdirSync(dirname(path), { recursive: true });
+          if (each.student === 'edits') writeFileSync(path, `${text}${work}\n`);
+          else if (each.student === 'commits on Windows')
+            writeFileSync(path, text.replaceAll('\n', '\r\n'), { flag: 'r+' });
+          else rmSync(path, { force: true });
+          if (each.student !== 'links') return;
+          write(mine, { [`notes-${turn}.md`]: work });
+          symlinkSync(join(mine, `notes-${turn}.md`), path);
+        });
+        works.push(work);
+      } else if ('student' in each) {
+        if (each.student === 'loses the record') rmSync(join(lab, '.handed-out'), { force: true });
+        else await init('mine --lab mine/one');
+      } else {
+        const imports = each.imports.map((path) => `import './${path}';`).join('');
+        const given: Files = {
+          ...labCalled('one', '', `${imports} // Version ${turn}.`),
+          ...Object.fromEntries(each.imports.map((path) => [`one/${path}`, `// Version ${turn}.\n`])),
+          ...(each.hasPicture && {
+            'one/instructions.md': '![A plan](plan.svg)',
+            'one/plan.svg': `<svg>${turn}</svg>`,
+          }),
+        };
+        write(cwd, given);
+        const before = works.map(placesOf);
+        const { stdout, stderr, exitCode } = await init('mine --lab one');
+        expect(exitCode, stderr).toBe(0);
+        expect(contentsOf(mine)).toMatchObject(given);
+        for (const [index, work] of works.entries()) {
+          expect(placesOf(work)).toHaveLength(before[index].length);
+          for (const path of placesOf(work).filter((place) => !before[index].includes(place)))
+            expect(stdout.replaceAll(/\s+/g, ' ')).toContain(` as ${/.*\.mine(-\d+)?/.exec(path)?.[0]},`);
+        }
+      }
+    }
+  });
+  await fc.assert(property, { numRuns: 6 });
+});
+
+test('what the student has not touched is replaced or removed without a copy, even after git has changed its line ends', async () => {
+  const { cwd, init } = course({
+    ...labCalled('one', '', "import './old.ts';"),
+    'one/old.ts': '// Hidden from now on.\n',
+  });
+  await init('new --lab one');
+  write(cwd, { 'new/one/lab.ts': readFileSync(join(cwd, 'one/lab.ts'), 'utf8').replaceAll('\n', '\r\n') });
+  write(cwd, labCalled('one'));
+  expect((await init('new --lab one')).stdout.split('\n\n')[0]).toMatchInlineSnapshot(`
+    "Renewed the tests and the instructions of one.
+    Removed one/old.ts, which the lab no longer has."
+  `);
+});
+
+test('without a record, the types of an earlier labs are known from its archive, and edited ones are saved', async () => {
+  const { cwd, init } = course({});
+  await init('new --lab one');
+  rmSync(join(cwd, 'new/one/.handed-out'));
+  write(cwd, { 'package/package.json': '{}', 'package/dist/sdk/lab.d.ts': '// Earlier.\n' });
+  execFileSync('tar', ['-czf', 'new/.labs/labs.tgz', 'package'], { cwd });
+  write(cwd, { 'new/types/labs/lab.d.ts': '// Earlier.\n', 'new/types/labs/node.d.ts': '// Mine.\n' });
+  await init('new --lab one');
+  expect(filesBelow(join(cwd, 'new')).filter((path) => path.includes('.mine'))).toEqual(['types/labs/node.d.ts.mine']);
+});
+
+test('a handout has the files that links lead to, no backups, and none of the lectures’ systems', async () => {
+  const { cwd, init } = course({ 'one/stubs/one.ts~': '// Solved.', 'shared/ids.ts': 'export {};\n' });
+  symlinkSync('../../shared/ids.ts', join(cwd, 'one/stubs/ids.ts'));
+  expect((await init('new --lab one')).stderr).toMatchInlineSnapshot(`
+    "note: left out one/stubs/one.ts~, which looks like a backup or a tool’s file
+    "
+  `);
+  const files = filesBelow(join(cwd, 'new'));
+  expect(files.filter((path) => /~|ids/.test(path))).toEqual(['ids.ts', 'one/stubs/ids.ts']);
+  files.push(...execFileSync('tar', ['-tzf', 'new/.labs/labs.tgz'], { cwd, encoding: 'utf8' }).split('\n'));
+  expect(files).toContain('package/bin/labs.js');
+  expect(files.filter((path) => /\/(systems|homework)\//.test(path))).toEqual([]);
 });
 
 test('a new lab keeps the config’s keys, and writes neither over a file nor through a link', async () => {
