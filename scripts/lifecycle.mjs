@@ -36,6 +36,7 @@ function npm(command) {
 function build() {
   if (!existsSync('node_modules/typescript')) npm('ci --include=dev --ignore-scripts --no-audit --no-fund');
   npm('run build');
+  npm('run record');
 }
 
 async function removeScripts() {

@@ -27,9 +27,6 @@ const INPUTS = [
   'src',
   'packages/porcupine-ts/src',
   'packages/porcupine-ts/tsconfig.json',
-  'reference/labs',
-  'reference/systems',
-  'reference/planted-bugs',
   'scripts',
   'package.json',
   'package-lock.json',
@@ -37,8 +34,8 @@ const INPUTS = [
   'tsconfig.build.json',
 ];
 
-/** The last step of the build writes into this folder, so an older file in it means that the build has not ended. */
-const LAST_OUTPUT = join(BUILT, 'homework', 'changed');
+/** The last step of the build writes this file, so an older one means that the build has not ended. */
+const LAST_OUTPUT = join(BUILT, 'NOTICES.txt');
 
 const changedMs = (path: string) => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
 

@@ -43,6 +43,7 @@ export function installation(home = folderWith({})) {
 
   function install(): void {
     const packages = '--include-workspace-root --workspace labs-reference --ignore-scripts';
+    succeed('npm run record', packagePath());
     succeed(`npm pack --pack-destination ${home} ${packages}`, packagePath());
     succeed(documented('npm install --global'));
   }

@@ -1,11 +1,14 @@
-import { existsSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { BuildFailure, Plugin } from 'esbuild';
+import { known } from '../base/assert.ts';
 import { LabsError } from '../base/errors.ts';
 import { packagePath } from '../base/package-path.ts';
-import { referencePath } from '../base/reference-path.ts';
+import { realPath } from '../base/paths.ts';
+import { findReference, HOW_TO_GET_REFERENCE, referencePath } from '../base/reference-path.ts';
 import type { Bundle } from '../harness/nodes/vm-host.ts';
-import { patchedSources, type SourcePatch } from '../submission/source-patch.ts';
+import { loadReference } from '../selfcheck/load-reference.ts';
+import { applyPatches, patchedSources, type SourcePatch } from '../submission/source-patch.ts';
 import { REALM_SCRIPT } from '../submission/typescript/bundle.ts';
 
 /** Finds the SDK by its name, wherever the systems are installed. */
@@ -18,29 +21,43 @@ const sdk: Plugin = {
   },
 };
 
-/** False in the archive for graded courses. */
-export function hasHomework(): boolean {
-  return existsSync(packagePath('dist', 'homework'));
-}
+const HOMEWORK = 'labs-homework';
 
-/** Finds what a system takes from the solutions of the labs: compiled, where their source is not installed. */
-const homework: Plugin = {
-  name: 'labs-homework',
-  setup(build) {
-    build.onResolve({ filter: /^[.][.][/].*\blabs[/]/ }, ({ path, resolveDir }) => {
-      if (existsSync(join(resolveDir, path))) return undefined;
-      const solution = path.replace(/^[./]*labs[/]/, '').replace(/[.]ts$/, '.js');
-      const compiled = packagePath('dist', 'homework', solution);
-      return existsSync(compiled) ? { path: compiled } : { errors: [{ text: `${solution} is not installed` }] };
-    });
-  },
-};
+/** Finds what a system takes from the solutions of the labs. `labs/changed/NAME.ts` stands for a Raft without one of its rules. */
+function homework(): Plugin {
+  const folder = findReference('labs');
+  const solutions = folder && realPath(folder);
+  let patches: readonly SourcePatch[] = [];
+  return {
+    name: HOMEWORK,
+    setup(build) {
+      build.onResolve({ filter: /^[.][.][/](?:[.][.][/])*labs[/]/ }, async ({ path }) => {
+        const way = path.replace(/^[./]*labs[/]/, '');
+        if (solutions === undefined) return { errors: [{ text: `${way} is not installed` }] };
+        const [, name] = /^changed[/](.+)[.]ts$/.exec(way) ?? [];
+        if (name === undefined) return { path: join(solutions, way) };
+        const { CHANGED_RAFTS } = await loadReference<{ CHANGED_RAFTS: Record<string, readonly SourcePatch[]> }>(
+          'planted-bugs',
+          'lectures',
+          'index.ts',
+        );
+        patches = known(CHANGED_RAFTS[name], `changed Raft ${name}`);
+        return { path: referencePath('systems', 'raft', 'homework.ts') };
+      });
+      build.onLoad({ filter: /[.]ts$/ }, ({ path }) => {
+        const file = patches.find((patch) => join(solutions ?? '', patch.file) === path)?.file;
+        if (file === undefined) return undefined;
+        return { contents: applyPatches(readFileSync(path, 'utf8'), file, patches), loader: 'ts' };
+      });
+    },
+  };
+}
 
 /**
  * Bundles the programs of a reference system as one script. The paths of patches are relative to `reference/systems`.
  * With `showsState`, the nodes print their state whenever it changes.
  *
- * @throws LabsError when an optional package or a compiled solution is not installed.
+ * @throws LabsError when an optional package or a solution is not installed.
  */
 export async function bundleSystem(
   module: string,
@@ -57,7 +74,7 @@ export async function bundleSystem(
     outfile: `${module}.js`,
     sourcemap: false,
     write: false,
-    plugins: [sdk, homework, patchedSources(referencePath('systems'), patches)],
+    plugins: [sdk, homework(), patchedSources(referencePath('systems'), patches)],
   }).catch((failure: BuildFailure) => {
     throw missingHomework(module, failure) ?? missingPackage(module, failure) ?? failure;
   });
@@ -73,14 +90,10 @@ function entryThatShowsState(entry: string): string {
 const MISSING_PACKAGE = 'missing-package';
 
 function missingHomework(module: string, { errors = [] }: BuildFailure): LabsError | undefined {
-  if (!errors.some(({ pluginName }) => pluginName === homework.name)) return undefined;
-  return new LabsError(
-    MISSING_PACKAGE,
-    `${module} runs on our solution of a lab, which the archive for graded courses lacks`,
-    {
-      hint: 'your lecturer can run it with the full archive',
-    },
-  );
+  if (!errors.some(({ pluginName }) => pluginName === HOMEWORK)) return undefined;
+  return new LabsError(MISSING_PACKAGE, `${module} runs on the labs’ reference solutions, which are not installed`, {
+    hint: HOW_TO_GET_REFERENCE,
+  });
 }
 
 function missingPackage(module: string, { errors = [] }: BuildFailure): LabsError | undefined {

@@ -20,7 +20,7 @@ const MAJORITY = 'count > this.peers.length / 2';
 
 /**
  * The reference Raft without one of its rules, by the name that questions use. The patches quote homework, so they stay out
- * of the installed package. The build compiles a Raft for each name instead (`scripts/build-homework.mjs`).
+ * of the installed package, and come with labs-reference.
  */
 export const CHANGED_RAFTS: Readonly<Record<string, readonly SourcePatch[]>> = {
   ...Object.fromEntries(

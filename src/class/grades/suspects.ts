@@ -50,7 +50,7 @@ function suspicionsIn(
   const causedBy = (cause: FailureReport['cause']) => (grade: SubmissionGrade) =>
     testsWhere(grade, ({ failure }) => failure?.cause === cause);
   return {
-    'runs exactly as the compiled solution in the archive of labs does': (grade) =>
+    'runs exactly as the reference solution of labs does': (grade) =>
       testsWhere(grade, ({ id, digest }) => bundled?.digests[id] === digest),
     'its servers exchange messages like those of the Paxos in the archive of labs': (grade) =>
       testsWhere(grade, ({ id }) => withPaxos.has(`${grade.digest} ${id}`)),

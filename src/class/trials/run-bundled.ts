@@ -1,8 +1,8 @@
-import { cpSync, existsSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { machineTrouble } from '../../base/machine-trouble.ts';
-import { packagePath } from '../../base/package-path.ts';
 import { printNotes } from '../../base/print-notes.ts';
+import { findReference } from '../../base/reference-path.ts';
 import { temporaryFolder } from '../../base/temporary-folder.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { LabCode } from '../executors/lab-code.ts';
@@ -11,12 +11,12 @@ import { type GradeSpec, testOfSpec } from '../record/grade-spec.ts';
 import type { BundledRecord } from '../record/journal-record.ts';
 import { labsOfSpec, unitsOf } from '../record/units.ts';
 
-/** The labs whose solutions the lectures need, so that the usual archive has them. */
+/** The labs whose solutions the lectures need. Students may have them from an archive of an earlier release. */
 const BUNDLED_LABS: Readonly<Record<string, string>> = { raft: 'our Raft', kvraft: 'our key/value service' };
 const TESTS_PER_LAB = 2;
 
 /**
- * Runs the compiled solutions of the archive with a few of a class's tests. A run's digest covers every message, timer and
+ * Runs our solutions with a few of a class's tests. A run's digest covers every message, timer and
  * saved byte, but not the text of the code, so a copy has the same digest however it is renamed or formatted.
  *
  * @param earlier the record of an earlier start. Only the tests that it lacks are run.
@@ -46,17 +46,16 @@ async function recordOf(spec: GradeSpec, earlier: BundledRecord['digests']): Pro
       .filter(({ testId }) => earlier[testId] === undefined);
   const labs = labsOfSpec(spec).filter((lab) => Object.hasOwn(BUNDLED_LABS, lab.name) && dueIn(lab).length > 0);
   if (labs.length === 0) return undefined;
-  const compiled = packagePath('dist', 'homework');
-  if (!existsSync(join(compiled, 'raft.js'))) {
-    printNotes('note', [
-      'this labs is from the archive for graded courses, so it cannot recognize copies of our solutions',
-    ]);
+  const solutions = findReference('labs');
+  if (solutions === undefined) {
+    noteUnrecognized(undefined, 'in this run', 'that needs the package labs-reference beside labs (docs/install.md)');
     return undefined;
   }
+  // In a compiled copy, the service has a Raft inside it, which the tests cannot observe. That changes its runs.
   const folder = temporaryFolder('labs-bundled-');
-  cpSync(compiled, join(folder, 'lib'), { recursive: true });
+  cpSync(solutions, join(folder, 'lib'), { recursive: true });
   for (const name of Object.keys(BUNDLED_LABS))
-    writeFileSync(join(folder, `${name}.ts`), `export * from './lib/${name}.js';\n`);
+    writeFileSync(join(folder, `${name}.ts`), `export * from './lib/${name}.ts';\n`);
   const digests: BundledRecord['digests'] = {};
   for (const lab of labs) {
     const worker = new UnitWorker(new LabCode(folder, lab, { ...spec, entries: {} }), spec.limits, undefined);

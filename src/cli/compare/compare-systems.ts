@@ -4,8 +4,9 @@ import { EXIT, LabsError } from '../../base/errors.ts';
 import { packagePath } from '../../base/package-path.ts';
 import { shownPath } from '../../base/paths.ts';
 import { printNotes } from '../../base/print-notes.ts';
+import { hasSolutions } from '../../base/reference-path.ts';
 import { availabilityOf, relativeTo } from '../../compare/availability.ts';
-import { bundleSystem, hasHomework } from '../../compare/bundle-system.ts';
+import { bundleSystem } from '../../compare/bundle-system.ts';
 import { WrongReply } from '../../compare/clerk-system.ts';
 import { type ComparedSystem, compareSystem, withVerdictOf } from '../../compare/comparison.ts';
 import { isOutage } from '../../compare/fault-plan.ts';
@@ -167,7 +168,7 @@ export async function readySystems(
     }
     const lack = `${where} has no solution to the lab ${programs.entry.name}`;
     if (builtIn !== undefined && !isFolderNamed) {
-      printNotes('note', [hasHomework() ? `using the built-in ${id}, because ${lack}` : lack]);
+      printNotes('note', [hasSolutions() ? `using the built-in ${id}, because ${lack}` : lack]);
       ready.push({ ...system, ...builtIn });
     } else if (areSystemsNamed) {
       throw new LabsError('no-entry', `${id} runs your own code, but ${lack}`, {

@@ -147,7 +147,7 @@ async function autograderParts(
     ...files,
     parts,
     allowsWeakerSandbox,
-    tool: packTool({ isForGradedCourse: true, isForClass: true }),
+    tool: packTool({ isForClass: true }),
     nodeVersion: MAINTAINED_NODE,
     goVersion:
       pinnedGo() ?? (config.course.tests.some(({ entry }) => entry.languages?.includes('go')) ? NEWEST_GO : undefined),

@@ -72,7 +72,7 @@ export async function addLabs(
   const inCode = relative(folder, codeFolder);
   if (language === 'go') addGoDeclarations(join(staged, inCode), workspace.labTree);
   else addSdk(staged);
-  if (existsSync(join(folder, '.labs'))) addTool(staged, { isForClass: true, isForGradedCourse: true });
+  if (existsSync(join(folder, '.labs'))) addTool(staged, { isForClass: true });
   const ways = filesBelow(staged);
   const differs = (way: string): boolean => !isSameFile(join(staged, way), join(folder, way));
   const handedOut = new HandedOut(folder, present);

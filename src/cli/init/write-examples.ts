@@ -15,7 +15,7 @@ import { addLabTypes } from './workspace-files.ts';
 export function writeExampleLab(folder: string): string {
   if (!existsSync(packagePath('templates', 'lab', 'pb', 'solution'))) {
     throw new LabsError('bad-option', 'this copy of labs was made for students, and lacks the example lab', {
-      hint: 'use an archive from `npm pack` or `npm run pack:graded`',
+      hint: 'use an archive from `npm pack`',
     });
   }
   makeEmptyFolder(folder);

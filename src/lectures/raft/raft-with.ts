@@ -62,7 +62,7 @@ export function onLogs(logs: Logs, settings: Settings = {}): Pick<Question, 'sys
   return { system: raftWith({ ...settings, servers: logs }), figure };
 }
 
-/** Puts a Raft of `reference/planted-bugs/lectures` in the place of the reference. The build has compiled it. */
+/** Puts a Raft of `reference/planted-bugs/lectures` in the place of the reference. `bundleSystem` applies its patches. */
 export function changedRaft(name: string): SourcePatch[] {
   return [{ file: 'raft/server.ts', find: './homework.ts', replace: `../../labs/changed/${name}.ts` }];
 }

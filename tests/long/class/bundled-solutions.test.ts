@@ -1,5 +1,5 @@
-import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, readFileSync, symlinkSync } from 'node:fs';
+import { execSync, spawnSync } from 'node:child_process';
+import { cpSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildSync } from 'esbuild';
 import { extractSync } from 'tar';
@@ -44,7 +44,7 @@ export function makeRaft({ peers, me, persister }) {
 test.skipIf(!HAS_SANDBOX)(
   'copies of our Raft and of our Paxos are listed for review, and keep their points',
   async () => {
-    const [raft, kvraft] = ['raft', 'kvraft'].map((lab) => bundled(packagePath('dist', 'homework', `${lab}.js`)).text);
+    const [raft, kvraft] = ['raft', 'kvraft'].map((lab) => bundled(packagePath('reference', 'labs', `${lab}.ts`)).text);
     const parts = {
       '2A': { points: 1, tests: { TestInitialElection2A: 1 } },
       '3A': { points: 1, tests: { TestBasic3A: 1 } },
@@ -66,7 +66,7 @@ test.skipIf(!HAS_SANDBOX)(
   },
 );
 
-test('a note names each test that the compiled solutions do not pass', async () => {
+test('a note names each test that our solutions do not pass', async () => {
   const printed = vi.spyOn(console, 'error').mockImplementation(() => {});
   onTestFinished(() => printed.mockRestore());
   expect(await runBundled({ ...SPEC, limits: { ...SPEC.limits, memoryMb: 1 } })).toBeUndefined();
@@ -81,7 +81,7 @@ test('a later start runs only the tests that the record lacks', async () => {
   expect(await runBundled(SPEC, record)).toBeUndefined();
 });
 
-describe('the archive for graded courses', () => {
+describe('the archive', () => {
   const home = folderWith({});
   const labs = (line: string, cwd = home) =>
     spawnSync(process.execPath, [join(home, 'package/bin/labs.js'), ...line.split(' ')], { cwd, encoding: 'utf8' });
@@ -104,15 +104,15 @@ describe('the archive for graded courses', () => {
   }
 
   beforeAll(() => {
-    const file = execFileSync(process.execPath, [packagePath('scripts', 'pack-graded.mjs'), home], {
-      encoding: 'utf8',
-    }).trim();
+    const npm = (line: string) => execSync(`npm ${line}`, { cwd: packagePath(), encoding: 'utf8', stdio: 'pipe' });
+    npm('run record');
+    const file = join(home, npm(`pack --ignore-scripts --pack-destination ${home}`).trim());
     extractSync({ file, cwd: home });
     symlinkSync(packagePath('node_modules'), join(home, 'node_modules'));
   });
 
   test('has only stubs of the labs, and so has a workspace that is made from it', () => {
-    expect(labModulesIn(packagePath('dist', 'homework'))).toContain('raft.js');
+    expect(labModulesIn(packagePath('reference', 'labs'))).toContain('raft.ts');
     expect(labModulesIn(join(home, 'package')).filter((path) => !path.startsWith('templates/workspace/'))).toEqual([]);
     expect(labs('init mine').status).toBe(0);
     const inner = folderWith({});
@@ -138,5 +138,14 @@ describe('the archive for graded courses', () => {
     expect(stdout.match(/^\w+(?= .* kept)/gm)).toEqual(['spanner', 'craq', 'zookeeper']);
     for (const args of ['spanner --sweep nodes', 'kvraft --sweep load', 'kvraft --papers'])
       expect(labs(`compare ${args}`).status, args).toBe(2);
+  });
+
+  test('names labs-reference where it needs the solutions, and uses them once that package is beside it', async () => {
+    const comparison = 'compare kvraft --requests 10 --rate 10 --clients 3';
+    expect(labs(comparison).stderr).toContain('labs-reference');
+    cpSync(packagePath('reference'), join(home, 'labs-reference'), { recursive: true });
+    onTestFinished(() => rmSync(join(home, 'labs-reference'), { recursive: true }));
+    expect(labs(comparison)).toMatchObject({ status: 0, stdout: expect.stringMatching(/^kvraft .* kept/m) });
+    expect(labs('lecture 7/figure-8').stdout).toBe((await fullLabs(['lecture', '7/figure-8'])).stdout);
   });
 });

@@ -15,12 +15,9 @@ scenario('raft/election/wrong-guess', async (cluster) => {
 `;
 
 const home = folderWith({});
-const { succeed, type, env } = installation(home);
+const { succeed, type, env, install } = installation(home);
 
-beforeAll(() => {
-  succeed(`node ${packagePath('scripts', 'pack-graded.mjs')}`);
-  succeed('npm install --global ./labs-6824-*-graded.tgz');
-});
+beforeAll(install);
 
 describe.for([
   { major: 4, added: '--save-dev vitest@4' },

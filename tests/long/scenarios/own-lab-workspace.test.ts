@@ -177,7 +177,7 @@ test('a handout has the files that links lead to, no backups, and none of the le
   expect(files.filter((path) => /~|ids/.test(path))).toEqual(['ids.ts', 'one/stubs/ids.ts']);
   files.push(...execFileSync('tar', ['-tzf', 'new/.labs/labs.tgz'], { cwd, encoding: 'utf8' }).split('\n'));
   expect(files).toContain('package/bin/labs.js');
-  expect(files.filter((path) => /\/(systems|homework)\//.test(path))).toEqual([]);
+  expect(files.filter((path) => path.includes('/systems/'))).toEqual([]);
 });
 
 test('a new lab keeps the config’s keys, and writes neither over a file nor through a link', async () => {
@@ -189,7 +189,7 @@ test('a new lab keeps the config’s keys, and writes neither over a file nor th
   expect([after['two-types.ts'], after['later.ts']]).toEqual(['// Mine.\n', undefined]);
 });
 
-test('a workspace for our labs keeps them, and its copy of labs loses the solutions', async () => {
+test('a workspace for our labs keeps them, and its copy of labs loses the lectures’ systems', async () => {
   const { cwd, init } = course(labCalled('two', "buildsOn: ['kvraft'],"));
   await init('ours');
   const before = contentsOf(join(cwd, 'ours'));
