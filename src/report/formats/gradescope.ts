@@ -41,12 +41,13 @@ export const gradescope: ReportFormat = {
       ...(late === undefined ? [] : [late.text]),
       ...warningsOf(shown.parts.flatMap(({ tests }) => tests)).map((each) => `\nWARNING: ${accountText(each)}`),
     ];
-    // Every student sees the leaderboard.
-    const leaderboard = measuresOf(shown).map((measure) => ({
+    const measures = measuresOf(shown).map((measure) => ({
       name: measureTitle(measure),
       value: measure.value,
       order: measure.isHigherBetter ? 'desc' : 'asc',
     }));
+    // Every student sees the leaderboard. Its first column ranks, and broken code may well be the cheapest.
+    const leaderboard = [{ name: 'score', value: shown.summary.earned, order: 'desc' }, ...measures];
     const results = {
       output: output.join('\n'),
       output_format: 'text',
@@ -78,7 +79,7 @@ export const gradescope: ReportFormat = {
         })),
         ...(isComplete ? [] : [NO_VERDICT]),
       ],
-      ...(leaderboard.length > 0 && { leaderboard }),
+      ...(measures.length > 0 && { leaderboard }),
       extra_data: {
         tool: 'labs',
         version: facts.labsVersion,

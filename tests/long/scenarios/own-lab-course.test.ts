@@ -100,6 +100,7 @@ test.for(LANGUAGES)('a course in $language goes from Raft through two labs of th
   expect(JSON.parse(read(out, 'grades.json')).submissions[0].measures).toMatchObject([{ name: 'requests' }]);
   expect(read(out, 'report', 'index.html')).toContain('<h3>requests (counter/fail-over)</h3>');
   expect(JSON.parse(await succeed('test counter/fail-over --reporter gradescope', ann)).leaderboard).toEqual([
+    { name: 'score', value: expect.any(Number), order: 'desc' },
     { name: 'requests (counter/fail-over)', value: expect.any(Number), order: 'asc' },
   ]);
 });
