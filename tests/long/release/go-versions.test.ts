@@ -27,6 +27,8 @@ function withShim(script: string, name = 'go') {
 
 const calledVersion = (version: string) => `"$GO" "$@" | sed '1s/.*/${version}/'`;
 
+const newerGo = (version: string) => ({ ...withShim(calledVersion(version)), GOTOOLCHAIN: 'local' });
+
 /** A copy of the installed Go, made of links, in which files below `src` are changed. */
 function changedGo(changes: Record<string, (text: string) => string>, root = join(folderWith({}), 'go')) {
   const open = (folder: string) => {
@@ -89,7 +91,7 @@ it.skipIf(!MACHINES.includes('native'))(
       'go.mod': 'module m\n\ngo 1.19\n',
       'a_test.go': 'package a\nimport "testing"\nfunc TestA(t *testing.T) { t.Error("red") }',
     });
-    const env = { ...renamed, ...withShim(calledVersion('go1.99')) };
+    const env = { ...renamed, ...newerGo('go1.99') };
     const { stdout, stderr } = await labs(['go', 'test', '-vet=off'], { cwd, env });
     expect(stdout, stderr).toMatch(/a_test\.go:3: red\n.*the real clock decided .* a version of Go for which/s);
   },
@@ -130,7 +132,7 @@ describe.skipIf(!hasGo())('a Go that labs does not work with', () => {
 
   it('is found out before the tests run if it is untested, and compiles correct code to a program that fails', async () => {
     const forgets = (text: string) => text.replace('concreteTypeToName.LoadOrStore(', 'new(sync.Map).LoadOrStore(');
-    const env = { ...changedGo({ 'encoding/gob/type.go': forgets }), ...withShim(calledVersion('go1.99.0')) };
+    const env = { ...changedGo({ 'encoding/gob/type.go': forgets }), ...newerGo('go1.99.0') };
     const { exitCode, stderr } = await labs(['test', ELECTION], { cwd: reference, env });
     expect(stderr).toMatch(
       /labs does not work with Go 1\.99\.0.*\na correct program fails in the simulator: .*gob does not encode/,
@@ -140,7 +142,7 @@ describe.skipIf(!hasGo())('a Go that labs does not work with', () => {
 
   it('still runs the labs that need none of the patches that do not match', async () => {
     const renamed = changedGo({ 'os/tempfile.go': (text) => text.replaceAll('nextRandom', 'randomSuffix') });
-    const env = { ...renamed, ...withShim(calledVersion('go1.99.0')) };
+    const env = { ...renamed, ...newerGo('go1.99.0') };
     const { stdout } = await labs(['test', '1/wc', ELECTION, '--seeds', '1', '--reporter', 'json'], {
       cwd: reference,
       env,
