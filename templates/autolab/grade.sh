@@ -23,6 +23,11 @@ fi
 if [ -n "${LABS_COMMAND:-}" ]; then
   labs=$LABS_COMMAND
 else
+  node=$(node --version 2> /dev/null) || node=
+  major=${node#v}
+  if [ "0${major%%.*}" -lt "${NODE_VERSION%%.*}" ]; then
+    no_verdict "the grading image has ${node:+Node }${node:-no Node that starts}, but needs Node ${NODE_VERSION%%.*}, and for that glibc 2.28 (Ubuntu 20.04): ask the staff"
+  fi
   npm install --no-audit --no-fund --loglevel=error --prefix "$work" "$here/labs.tgz" >&2 ||
     no_verdict 'the autograder could not be installed: ask the staff'
   labs=$work/node_modules/.bin/labs

@@ -5,6 +5,13 @@ set -euo pipefail
 source_folder=${LABS_AUTOGRADER:-/autograder}/source
 . "$source_folder/labs.env"
 
+glibc=$(getconf GNU_LIBC_VERSION 2> /dev/null) || glibc='another C library'
+if ! command -v apt-get > /dev/null || ! printf '%s\n' 'glibc 2.28' "$glibc" | sort --version-sort --check=quiet; then
+  echo "this setup needs apt-get, and Node $NODE_VERSION needs glibc 2.28; the base image has $glibc" >&2
+  echo 'in Configure Autograder, choose Ubuntu 20.04 or newer as the base image' >&2
+  exit 1
+fi
+
 export DEBIAN_FRONTEND=noninteractive
 apt-get update
 # Node needs libatomic since version 25.

@@ -40,6 +40,7 @@ import { packTool } from '../pack-tool.ts';
 import { type AutograderSettings, autograderSettings } from './autograder-settings.ts';
 import { carryScenarios } from './carry-scenarios.ts';
 import { describeMachine, type GradingSystem, likelyMachine } from './describe-machine.ts';
+import { describeRuntime } from './describe-runtime.ts';
 import { describeTimeout, limitWarnings, PLATFORMS, sizeWarnings, timeoutSOf } from './platform-limits.ts';
 import { withoutHiddenTests } from './without-hidden-tests.ts';
 
@@ -137,6 +138,8 @@ async function autograderParts(
     console.log(aboutMachine.text);
     printNotes('warning', aboutMachine.warnings);
   }
+  const goVersion = acceptsGo(config, parts) ? pinnedGo() : undefined;
+  console.log(describeRuntime(system, MAINTAINED_NODE, goVersion));
   console.log(describeTimeout(system, minutes));
   printNotes('warning', [...settings.warnings, ...withheldWarnings(system, settings)]);
   printNotes('warning', limitWarnings(system, { minutes, limits: runs.limits, solutionMs: trial?.gradingMs }));
@@ -149,8 +152,7 @@ async function autograderParts(
     allowsWeakerSandbox,
     tool: packTool({ isForClass: true }),
     nodeVersion: MAINTAINED_NODE,
-    goVersion:
-      pinnedGo() ?? (config.course.tests.some(({ entry }) => entry.languages?.includes('go')) ? NEWEST_GO : undefined),
+    goVersion,
   };
 }
 
@@ -203,7 +205,7 @@ async function handoutFiles(
 ): Promise<CourseFiles> {
   const { files, layout } = readHandout(handout);
   describeHandout(handout);
-  const packages = installedGo() === undefined ? [] : tests.map((test) => test.package);
+  const packages = tests.map((test) => test.package);
   const modules = await modulesToCarry(handout.folder, packages);
   for (const complaint of modules.complaints)
     printNotes('warning', [`the autograder lacks a module that go.mod requires: ${complaint}`]);
@@ -237,10 +239,15 @@ function configWith(written: object, keys: object): string {
   return `${JSON.stringify({ ...written, ...keys }, null, 2)}\n`;
 }
 
-/** The installed release, so that the staff sees the same runs. The newest tested one replaces a later Go. */
-function pinnedGo(): string | undefined {
+/** Our own labs name no languages, and accept both. */
+function acceptsGo({ course }: LoadedConfig, parts: readonly string[]): boolean {
+  return course.tests.some(({ id, entry }) => parts.includes(partOf(id)) && (entry.languages?.includes('go') ?? true));
+}
+
+/** The installed release, so that the staff sees the same runs. Students may use Go even if the staff has none that works. */
+function pinnedGo(): string {
   const version = installedGo();
-  return version === undefined || isTested(version) ? version : NEWEST_GO;
+  return version !== undefined && isTested(version) ? version : NEWEST_GO;
 }
 
 function write(folder: string, files: readonly AutograderFile[]): void {

@@ -1,6 +1,7 @@
 import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
+import { hash } from 'node:crypto';
 import { chmodSync, cpSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { fromBuffer } from 'yauzl';
 import { packagePath } from '../../../src/base/package-path.ts';
@@ -12,9 +13,11 @@ import {
   gradescopeAutograder,
 } from '../../../src/class/autograders/autograder.ts';
 import { limitWarnings, sizeWarnings } from '../../../src/cli/export/platform-limits.ts';
+import { NEWEST_GO } from '../../../src/submission/go/toolchain.ts';
 import { folderWith, labs, raftModule } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { lockHandout } from '../../go/lock-handout.ts';
+import { PUBLIC_FILES } from '../../tiny-lab.ts';
 
 /** Fails every test at once. */
 const BROKEN = raftModule('throw new Error(`no Raft yet`);');
@@ -23,7 +26,7 @@ const PARTS: AutograderParts = {
   config: readFileSync(packagePath('grading.config.json'), 'utf8'),
   parts: ['2A'],
   tool: Buffer.from('the packed tool'),
-  nodeVersion: '20.20.2',
+  nodeVersion: '26.15.1',
   timeoutS: 570,
 };
 
@@ -36,6 +39,14 @@ function installed(script?: string): { PATH: string; LABS_COMMAND: string } {
   if (script === undefined) symlinkSync(packagePath('bin', 'labs.js'), command);
   else chmodSync(command, 0o755);
   return { PATH: `${folder}:${process.env.PATH}`, LABS_COMMAND: command };
+}
+
+/** The environment in which these commands are shell scripts. */
+function withCommands(scripts: Record<string, string>): { PATH: string } {
+  const folder = folderWith({});
+  for (const [name, script] of Object.entries(scripts))
+    writeFileSync(join(folder, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
+  return { PATH: `${folder}:${process.env.PATH}` };
 }
 
 /** The autograders' systems have these programs, but a machine that runs the tests may lack them. */
@@ -150,6 +161,20 @@ describe('gradescope', () => {
     expectNoVerdict(root);
   });
 
+  it.each([
+    ['2.27', /needs glibc 2\.28; the base image has glibc 2\.27\n.*Ubuntu 20\.04/],
+    ['2.9', /has glibc 2\.9/],
+    ['2.28', /^apt-get update/],
+    ['2.35', /^apt-get update/],
+  ])('sets up an image only if Node can run there: glibc %s', async (version, words) => {
+    const root = container({});
+    const env = withCommands({ getconf: `echo glibc ${version}`, 'apt-get': 'echo apt-get "$@"; exit 1' });
+    const { output } = await ended(
+      start('bash', ['-c', 'source/setup.sh 2>&1'], root, { ...env, LABS_AUTOGRADER: root }),
+    );
+    expect(output).toMatch(words);
+  });
+
   it('replaces what an earlier run has left before anything else', async () => {
     const root = container({ 'raft.ts': BROKEN });
     mkdirSync(join(root, 'results'));
@@ -173,6 +198,27 @@ describe.skipIf(lacks('python3'))('classroom50', () => {
     writeFiles(bundle, classroom50Autograder(PARTS));
     return ended(start('python3', [join(bundle, 'autograder.py')], checkout, { ...IDENTITY, ...env }));
   };
+
+  it.each([
+    ['right', 0],
+    ['wrong', 3],
+  ])('on a runner with an old Node, downloads the pinned one, whose checksum is %s', async (checksum, code) => {
+    const name = `node-v${PARTS.nodeVersion}-${process.platform}-${process.arch}`;
+    const release = join(folderWith({}), `v${PARTS.nodeVersion}`);
+    mkdirSync(join(release, name, 'bin'), { recursive: true });
+    symlinkSync(process.execPath, join(release, name, 'bin', 'node'));
+    execFileSync('tar', ['czf', `${name}.tar.gz`, name], { cwd: release });
+    const digest = hash('sha256', checksum === 'right' ? readFileSync(join(release, `${name}.tar.gz`)) : '');
+    writeFileSync(join(release, 'SHASUMS256.txt'), `${digest}  ${name}.tar.gz\n`);
+    const checkout = folderWith({ 'raft.ts': BROKEN });
+    const env = {
+      ...installed(),
+      ...withCommands({ node: 'echo v24.24.0' }),
+      NODEJS_ORG_MIRROR: `file://${dirname(release)}`,
+    };
+    const { exitCode, output } = await run(checkout, env);
+    expect([exitCode, existsSync(join(checkout, 'result.json'))], output).toEqual([code, code === 0]);
+  });
 
   it('exits with 0 when there is a verdict, which is in result.json', async () => {
     const checkout = folderWith({ 'raft.ts': BROKEN, 'result.json': '{"score": 99}' });
@@ -212,6 +258,18 @@ describe.skipIf(lacks('make'))('autolab', () => {
     const script = "import('./dist/execution/usual-jobs.js').then(({ usualJobs }) => process.exit(usualJobs() + 10))";
     expect(spawnSync('prlimit', ['--nproc=100', process.execPath, '-e', script], { cwd: packagePath() }).status).toBe(
       11,
+    );
+  });
+
+  it.each([
+    ['echo v24.24.0', 'Node v24.24.0'],
+    ['exit 127', 'no Node that starts'],
+  ])('says what the image lacks if its node does: %s', async (node, words) => {
+    const folder = folderWith({ 'raft.ts': BROKEN });
+    execFileSync('tar', ['czf', 'handin.tgz', 'raft.ts'], { cwd: folder });
+    writeFiles(folder, autolabAutograder(PARTS).archive);
+    expect((await ended(start('bash', ['autograde/grade.sh'], folder, withCommands({ node })))).output).toBe(
+      `the grading image has ${words}, but needs Node 26, and for that glibc 2.28 (Ubuntu 20.04): ask the staff\n{"scores":{"2A":null}}\n`,
     );
   });
 
@@ -336,6 +394,24 @@ describe('labs export', () => {
     const { engines } = JSON.parse(readFileSync(packagePath('package.json'), 'utf8'));
     const [, major] = /^NODE_VERSION=(\d+)\.\d+\.\d+$/m.exec(readFileSync(join(cwd, 'out', 'labs.env'), 'utf8'));
     expect(engines.node).toBe(`>=${major}`);
+  });
+
+  it.each([
+    ['too old', 'echo go1.26.8', NEWEST_GO],
+    ['broken', 'exit 1', NEWEST_GO],
+    ['too new', 'echo go1.99.0', NEWEST_GO],
+    ['tested', 'echo go1.27.1', '1.27.1'],
+  ])('pins a Go that works, and says so, if the staff’s is %s', async (_, go, version) => {
+    const [cwd, env] = [folderWith({}), { ...withCommands({ go }), GOTOOLCHAIN: 'local' }];
+    const { stdout } = await labs(['export', 'classroom50', '2A', '--out', 'out'], { cwd, env });
+    expect(stdout.replaceAll('\n', ' ')).toMatch(new RegExp(`Node 26.*Go ${version}`));
+    expect(readFileSync(join(cwd, 'out', 'labs.env'), 'utf8')).toContain(`\nGO_VERSION=${version}\n`);
+  });
+
+  it('installs no Go for a lab that allows only TypeScript', async () => {
+    const cwd = folderWith(PUBLIC_FILES);
+    expect((await labs(['export', 'classroom50', 'adding', '--out', 'out'], { cwd })).stdout).toMatch(/needs\sno\sGo/);
+    expect(readFileSync(join(cwd, 'out', 'labs.env'), 'utf8')).toContain('\nGO_VERSION=\n');
   });
 
   it('refuses unknown parts, a folder that is not empty, and grades that are none', async () => {
