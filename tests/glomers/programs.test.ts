@@ -1,5 +1,6 @@
 import { symlinkSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { basename, join, relative } from 'node:path';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { findCourse } from '../../src/labs/courses/registry.ts';
 import { CHALLENGES } from '../../src/labs/glomers/challenges.ts';
@@ -58,6 +59,25 @@ test.each<[string, Record<string, string>, string]>([
   ['Maelstrom beside the solution', { ...goFolders('', 'counter', 'm/demo/echo'), 'm/doc/a.md': '' }, '4=counter'],
 ])('programs are found in a layout with %s', (_, files, expected) => {
   expect(chosenIn(files)).toBe(expected);
+});
+
+test('a script stays the program, however it and its helpers import each other', () => {
+  const helpers = ['a', 'b', 'c', 'd'];
+  const importsOf = (names: string[]) => names.map((name) => `import './${name}.ts';\n`).join('');
+  const imported = fc.array(fc.subarray([...helpers, 'main']), {
+    minLength: helpers.length,
+    maxLength: helpers.length,
+  });
+  const exported = fc.constantFrom('', 'export type Id = string;', 'export const id = 1;', 'export { id };');
+  fc.assert(
+    fc.property(imported, exported, (lists, exports) => {
+      const files = helpers.map((name, at) => [`${name}.ts`, `${importsOf(lists[at])}export function ${name}() {}`]);
+      const main = `${importsOf(helpers)}${exports}\nstart();\n${LIBRARY}`;
+      const programs = findPrograms(folderWith({ ...Object.fromEntries(files), 'main.ts': main }));
+      expect(programs.map(({ file }) => basename(file))).toEqual(['main.ts']);
+    }),
+    { numRuns: 30 },
+  );
 });
 
 test('a step without a program takes that of a later step, and no guess is made between equals', () => {

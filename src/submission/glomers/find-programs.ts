@@ -73,10 +73,14 @@ interface Unit {
   imports: Set<Unit>;
 }
 
-function textsFrom(start: Unit): string[] {
+function reachedFrom(start: Unit, next: (unit: Unit) => Iterable<Unit> = ({ imports }) => imports): Set<Unit> {
   const reached = new Set([start]);
-  for (const { imports } of reached) for (const unit of imports) reached.add(unit);
-  return [...reached].map(({ text }) => text);
+  for (const unit of reached) for (const other of next(unit)) reached.add(other);
+  return reached;
+}
+
+function textsFrom(start: Unit): string[] {
+  return [...reachedFrom(start)].map(({ text }) => text);
 }
 
 function goPrograms(sources: ReadonlyMap<string, string>): Program[] {
@@ -114,7 +118,29 @@ export function sharedDepth(a: string, b: string): number {
   return differs < 0 ? ofA.length : differs;
 }
 
-/** A script is a program if no other one imports it, and it reads its standard input or leaves that to a library. */
+/** What tells a program from the helpers that import it in turn: it exports no value, or else it calls something when it starts. */
+const SIGNS_OF_MAIN: readonly ((unit: Unit) => boolean)[] = [
+  ({ text }) => !/^export (?!type |interface )|\bexports\b/m.test(text),
+  ({ text }) => /^(await |void |new )?[\w.]{1,80}\(/m.test(text),
+];
+
+/** The scripts that no other one imports. Of scripts that only import each other, these are the likeliest ones. */
+function mainsAmong(units: readonly Unit[]): Set<Unit> {
+  const importers = new Map(units.map((unit): [Unit, Unit[]] => [unit, []]));
+  for (const unit of units) for (const imported of unit.imports) importers.get(imported)?.push(unit);
+  const [mains, settled] = [new Set<Unit>(), new Set<Unit>()];
+  for (const unit of units) {
+    if (settled.has(unit)) continue;
+    const [below, above] = [reachedFrom(unit), [...reachedFrom(unit, (each) => importers.get(each) ?? [])]];
+    for (const each of below) settled.add(each);
+    if (!above.every((each) => below.has(each))) continue;
+    const sign = SIGNS_OF_MAIN.find((each) => above.some(each));
+    for (const each of sign === undefined ? above : above.filter(sign)) mains.add(each);
+  }
+  return mains;
+}
+
+/** A script is a program if it is no other one's library, and it reads its standard input or leaves that to a library. */
 function scripts(sources: ReadonlyMap<string, string>): Program[] {
   const units = [...sources].flatMap(([file, text]) =>
     SCRIPT.test(file) ? [{ file, text, imports: new Set<Unit>() }] : [],
@@ -128,15 +154,9 @@ function scripts(sources: ReadonlyMap<string, string>): Program[] {
       else unit.imports.add(imported);
     }
   }
-  // A library may import types from its program.
-  const hasOnlyTypes = ({ text }: Unit) =>
-    /^export (type|interface) /m.test(text) && !/^export (?!type |interface )/m.test(text);
-  const isInCycle = (unit: Unit) => [...unit.imports].some(({ imports }) => imports.has(unit));
-  const libraries = new Set(
-    units.flatMap(({ imports }) => [...imports].filter((unit) => !(isInCycle(unit) && hasOnlyTypes(unit)))),
-  );
+  const mains = mainsAmong(units);
   return units.flatMap((unit) => {
-    const texts = libraries.has(unit) ? [] : textsFrom(unit);
+    const texts = mains.has(unit) ? textsFrom(unit) : [];
     const reads = texts.some(
       (text) => usesOutside.has(unit) || /stdin|of console\)|maelstrom[\w/-]{0,40}['"]/.test(text),
     );
