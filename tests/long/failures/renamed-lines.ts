@@ -1,6 +1,7 @@
 import { expect } from 'vitest';
+import { renameIdentifiers } from '../../../scripts/rewrites/names.mjs';
+import { Program } from '../../../scripts/rewrites/program.mjs';
 import { type BuggySolution, explanationIn, planted } from './explain-bug.ts';
-import { renameIdentifiers } from './rename.ts';
 
 /** So many lines are in the report of `labs test`. */
 const REPORTED = 3;
@@ -15,6 +16,6 @@ export async function renamedLines(bug: BuggySolution) {
   const { folder } = planted(bug);
   const lines = await linesIn(folder, bug);
   const copy = planted(bug).folder;
-  expect(renameIdentifiers(copy)).toBeGreaterThan(100);
+  expect(renameIdentifiers(new Program(copy))).toBeGreaterThan(100);
   return { lines, renamed: await linesIn(copy, bug) };
 }

@@ -1,0 +1,27 @@
+import { RandomStream } from '../../dist/base/random.js';
+import { GO } from './go.mjs';
+import { Program } from './program.mjs';
+import { TYPESCRIPT } from './typescript.mjs';
+
+const LANGUAGES = { typescript: TYPESCRIPT, go: GO };
+
+export const REWRITE_NAMES = [...new Set([GO, TYPESCRIPT].flatMap(({ rewrites }) => Object.keys(rewrites)))];
+
+/**
+ * Rewrites the solution in a folder, and keeps its meaning. Each rewrite has its own random numbers, so one can be left out.
+ *
+ * @param {string} folder
+ * @param {{ language: 'typescript' | 'go', entry: import('../../src/testkit/lab-test/lab-entry.ts').LabEntry, names: string[], seed: number }} options
+ * @returns {string[]} the names of those rewrites that have changed the code of the entry's lab.
+ */
+export function rewrite(folder, { language, entry, names, seed }) {
+  const { rewrites, usedBy } = LANGUAGES[language];
+  const program = new Program(folder);
+  const isUsed = usedBy(program, entry);
+  return Object.entries(rewrites).flatMap(([name, apply]) => {
+    if (!names.includes(name)) return [];
+    const before = program.changed.length;
+    apply(program, new RandomStream(seed, name));
+    return program.changed.slice(before).some(isUsed) ? name : [];
+  });
+}

@@ -1,0 +1,99 @@
+import { cpSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { LabsError } from '../../dist/base/errors.js';
+import { TestRunner } from '../../dist/execution/test-runner.js';
+import { addCauses } from '../../dist/failures/explain/add-causes.js';
+import { Explainer } from '../../dist/failures/explain/explainer.js';
+import { runContext } from '../../dist/plan/plan.js';
+import { openWorkspace } from '../../dist/plan/workspace.js';
+import { causesOf } from '../../dist/report/causes.js';
+import { makeDocument } from '../../dist/report/document.js';
+import { loadCode } from '../../dist/round/load-code.js';
+import { writePatched } from '../../dist/submission/source-patch.js';
+import { VERDICTS } from '../../dist/verdict/points.js';
+import { compare, PASSES } from './compare.mjs';
+import { rewrite } from './rewrite.mjs';
+
+/**
+ * @typedef {import('./trial.mjs').Trial} Trial
+ * @typedef {import('./compare.mjs').Mark} Mark
+ * @typedef {{ applied: string[], findings: string[], notes: string[] }} TrialResult
+ */
+
+/** Plays trials, one after the other. It always uses the same two folders, so Go compiles only the packages that differ. */
+export class Workshop {
+  #home;
+  #workers;
+
+  /** @type {(home: string, workers: import('../../src/execution/idle-workers.ts').WorkerSource) => void} */
+  constructor(home, workers) {
+    this.#home = home;
+    this.#workers = workers;
+  }
+
+  /** @type {(trial: Trial) => Promise<TrialResult>} */
+  async play(trial) {
+    const { target, bug, seed, runs, rewrites } = trial;
+    const [original, rewritten] = ['original', 'rewritten'].map((name) => this.#copy(trial, name));
+    const { language, mayBreak = [] } = target.design;
+    const applied = rewrite(rewritten, { language, entry: runs[0].test.entry, names: rewrites, seed });
+    const versions = { original: this.#marker(trial, original), rewritten: this.#marker(trial, rewritten) };
+    try {
+      if (bug !== undefined) return { applied, ...(await compare(versions, seed)) };
+      const { tests } = await versions.rewritten(seed);
+      const failed = tests.filter(({ outcome, property }) => outcome !== PASSES && !mayBreak.includes(property));
+      const findings = failed.map(({ name, outcome, message }) => `${name} ${outcome}: ${message}`);
+      return { applied, findings, notes: [] };
+    } catch (error) {
+      const detail = error instanceof LabsError ? `${error.message}\n${error.hint ?? ''}` : error.stack;
+      return { applied, findings: [`the trial did not end: ${detail}`], notes: [] };
+    }
+  }
+
+  /** @type {(trial: Trial, name: string) => string} */
+  #copy({ target: { plan }, bug }, name) {
+    const folder = join(this.#home, name);
+    rmSync(folder, { recursive: true, force: true });
+    cpSync(plan.settings.code.submission, folder, { recursive: true });
+    writePatched(folder, bug?.patches ?? []);
+    return folder;
+  }
+
+  /** The code is built when it is first needed. @type {(trial: Trial, folder: string) => (seed: number) => Promise<Mark>} */
+  #marker({ target: { plan }, bug, runs }, folder) {
+    const options = { ...plan.settings.code, submission: folder, looks: bug !== undefined };
+    let [workspace, submission] = [];
+    return async (seed) => {
+      workspace ??= openWorkspace(options);
+      submission ??= await loadCode(runs, options, workspace);
+      const setting = { submission, limits: workspace.config.limits, consoleFd: undefined, workers: this.#workers };
+      const runner = new TestRunner(setting);
+      try {
+        const results = [];
+        for (const plannedRun of runs) results.push(await runner.finish({ ...plannedRun, seed }));
+        // Only the places in the source can tell apart two failures of one kind.
+        const errorsIn = (all) =>
+          causesOf(makeDocument(all, runContext({ ...plan, workspace }))).filter(
+            ({ severity }) => severity === 'error',
+          );
+        const needsPlaces = errorsIn(results).some(({ outcomes }) => outcomes.length > 1);
+        const explain = () => addCauses(results, new Explainer(setting, runner), { onError: rethrow });
+        return { tests: results.map(outcomeOf), errors: errorsIn(needsPlaces ? await explain() : results).length };
+      } finally {
+        runner.close();
+      }
+    };
+  }
+}
+
+/** @type {(error: unknown) => never} */
+function rethrow(error) {
+  throw error;
+}
+
+/** @type {(result: import('../../src/verdict/run-result.ts').FinishedRun) => Mark['tests'][number]} */
+function outcomeOf({ plannedRun, run: { status, failure } }) {
+  const outcomes = { passed: PASSES, failed: `breaks ${failure?.rule ?? failure?.property}` };
+  const outcome = outcomes[VERDICTS[status]] ?? 'has no verdict';
+  return { name: plannedRun.test.name, outcome, property: failure?.property, message: failure?.message };
+}
