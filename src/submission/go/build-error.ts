@@ -5,6 +5,8 @@ import { troubleIn } from '../../base/machine-trouble.ts';
 import { isOutside, shownPath } from '../../base/paths.ts';
 import { orNothing } from '../or-nothing.ts';
 import { unfinishedBuild } from '../unfinished-build.ts';
+import type { ListedPackage } from './go-test/go-list.ts';
+import { linuxOnly } from './linux-only.ts';
 import { isIn } from './module-file.ts';
 import { ownName } from './overlay.ts';
 import { ownColumn } from './own-column.ts';
@@ -60,17 +62,18 @@ export async function lackOfOurs(
   build: FailedBuild,
   isSuspect = OF_PLATFORM.test(build.output) || mayLackInTester(build),
 ): Promise<LabsError | undefined> {
-  if (!isSuspect || !(await build.compilesForLinux?.())) return undefined;
+  if (!isSuspect) return undefined;
+  const lacks = linuxOnly(build.output, build.root, (await build.listForLinux?.()) ?? []);
+  if (lacks === undefined && !(await build.compilesForLinux?.())) return undefined;
+  const what = lacks
+    ? `the code needs ${lacks.join(', ')}, which Go has for Linux, but not for WebAssembly`
+    : 'the code compiles for Linux, but uses something that labs lacks';
   const lines = linesOf(build);
   const errors = lines.slice(0, LINES_MAX).join('\n');
-  return new LabsError(
-    'not-simulated',
-    `the code compiles for Linux, but uses something that labs lacks\n\n${errors}`,
-    {
-      hint: HINTS_OF_LACK[mayLackInTester(build) ? 'tester' : 'platform'],
-      places: placesOf(lines),
-    },
-  );
+  return new LabsError('not-simulated', `${what}\n\n${errors}`, {
+    hint: HINTS_OF_LACK[mayLackInTester(build) ? 'tester' : 'platform'],
+    places: placesOf(lines),
+  });
 }
 
 /** The compiler's lines, with the paths of the sources in place of those of our copies. */
@@ -105,6 +108,8 @@ export interface FailedBuild {
   replace: Readonly<Record<string, string>>;
   /** Output of the `go` command. */
   output: string;
+  /** The packages that the student's own package imports on Linux. */
+  listForLinux?: () => Promise<ListedPackage[]>;
   /** Compiles the student's own package, without our changes. */
   compilesForLinux?: () => Promise<boolean>;
 }

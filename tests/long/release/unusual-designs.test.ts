@@ -55,6 +55,12 @@ describe.skipIf(!hasGo())('an unusual design in Go', () => {
     expect(stdout + stderr).toContain(message);
   });
 
+  test('has no verdict if it needs a system call that WebAssembly lacks, and is told its name', async () => {
+    const cwd = changedReference({ 'mr/lock.go': 'package mr\n\nimport "syscall"\n\nvar _ = syscall.Flock\n' });
+    const { stdout, stderr } = await labs(['test', '1/wc', '--course', '2022'], { cwd });
+    expect(stdout + stderr).toContain('the code needs syscall.Flock, which Go has for Linux, but not for WebAssembly');
+  });
+
   test('passes if its Raft keeps no-ops from the service', async () => {
     expect((await resultIn(changedReference(WITHHELD_NO_OPS), ['3A/basic'])).status).toBe('passed');
   });
