@@ -7,14 +7,12 @@ import { HOLD_LEVEL } from './nodes/hold.ts';
 import { EVENT, ProtocolViolation } from './nodes/protocol.ts';
 import { NodeError, type SimNode } from './nodes/sim-node.ts';
 import type { ObserverList } from './observer.ts';
+import { RUN_LIMITS } from './run-limits.ts';
 import type { Scheduler } from './simulation/scheduler.ts';
 
 /** That of a program in Go. */
 const PANIC_EXIT_CODE = 2;
 
-const MAX_TIMERS_PER_NODE = 100_000;
-/** More than the busiest server ever waits for, and little enough that all of them have room in memory. */
-const MAX_RPCS_PER_NODE = 50_000;
 /** Many students colour their logs. The colours are left out, and other escape sequences are shown by name. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what is looked for
 const COLOURS = /\u001B\[[\d;]*m/g;
@@ -74,8 +72,8 @@ export class StepEffects implements EffectSink {
   send(to: number, rpcId: number, method: string, args: string): boolean {
     const target = this.#world.nodes[to];
     if (target === undefined) throw new ProtocolViolation(`a message to node ${to}, which does not exist`);
-    if (++this.#node.rpcsInProgress > MAX_RPCS_PER_NODE) {
-      throw new ProtocolViolation(`more than ${MAX_RPCS_PER_NODE} RPCs to other servers are in progress`);
+    if (++this.#node.rpcsInProgress > RUN_LIMITS.rpcsPerNode) {
+      throw new ProtocolViolation(`more than ${RUN_LIMITS.rpcsPerNode} RPCs to other servers are in progress`);
     }
     this.#world.network.send(this.#node, rpcId, target, method, args);
     return this.#survives('send');
@@ -88,8 +86,8 @@ export class StepEffects implements EffectSink {
 
   setTimer(timerId: number, delayMs: number): boolean {
     const node = this.#node;
-    if (node.timers.size >= MAX_TIMERS_PER_NODE) {
-      throw new ProtocolViolation(`more than ${MAX_TIMERS_PER_NODE} timers are pending`);
+    if (node.timers.size >= RUN_LIMITS.timersPerNode) {
+      throw new ProtocolViolation(`more than ${RUN_LIMITS.timersPerNode} timers are pending`);
     }
     this.clearTimer(timerId);
     node.timers.set(

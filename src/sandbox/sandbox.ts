@@ -25,7 +25,7 @@ export function confinesNativeCode({ hasBubblewrap, hasRunUsers }: Sandbox): boo
 
 /** The resources that one child may use. */
 export interface ChildLimits {
-  /** Heap, MB. Buffers may take as much again. */
+  /** Heap, MB. Buffers may take as much again (`src/harness/run-limits.ts`). */
   memoryMb: number;
   /** Memory besides, which nodes have from their start, MB: Go's. */
   nodesMb?: number;

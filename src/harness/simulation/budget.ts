@@ -1,6 +1,7 @@
 import { showNumber } from '../../base/show-number.ts';
+import { RUN_LIMITS } from '../run-limits.ts';
 
-/** The limits of one run. They are counted, never measured, so that a slow machine cannot change a verdict. */
+/** The budgets of one run. */
 export interface Limits {
   /** Virtual time, ms. */
   virtualMs: number;
@@ -14,17 +15,10 @@ export interface Limits {
   heldBytes: number;
 }
 
-/**
- * Our solutions need at most 60,000 events and 60 MB. Five loops in each server that poll every millisecond add about 1.5 million
- * events to the longest test that has these limits.
- */
-export const DEFAULT_LIMITS: Limits = {
-  virtualMs: 120_000,
-  events: 20_000_000,
-  eventsPerMs: 50_000,
-  bytes: 4e9,
-  heldBytes: 200e6,
-};
+const { events, eventsPerMs, bytes, heldBytes } = RUN_LIMITS;
+
+/** A test may change these. */
+export const DEFAULT_LIMITS: Limits = { virtualMs: 120_000, events, eventsPerMs, bytes, heldBytes };
 
 /** The held messages are added up whenever the nodes have produced so many bytes. */
 const HELD_CHECK_BYTES = 10e6;

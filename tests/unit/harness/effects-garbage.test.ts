@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { LIMIT } from '../../../src/harness/nodes/effects/format.ts';
 import { readEffects } from '../../../src/harness/nodes/effects/read-effects.ts';
 import { ProtocolViolation } from '../../../src/harness/nodes/protocol.ts';
+import { RUN_LIMITS } from '../../../src/harness/run-limits.ts';
 import { checkProperty } from '../../property.ts';
 import { recordEffects } from './effect-record.ts';
 
@@ -160,9 +161,9 @@ test('a blob is as long as announced', () => {
 
 test('a step, its effects and their messages are limited', () => {
   expect([
-    verdict('C1\n'.repeat(LIMIT.effectsPerStep + 1)),
-    verdict(`R1\t${'x'.repeat(LIMIT.messageChars + 1)}\n`),
-    verdict('x'.repeat(LIMIT.stepChars + 1)),
+    verdict('C1\n'.repeat(RUN_LIMITS.effectsPerStep + 1)),
+    verdict(`R1\t${'x'.repeat(RUN_LIMITS.messageChars + 1)}\n`),
+    verdict('x'.repeat(RUN_LIMITS.stepChars + 1)),
   ]).toMatchInlineSnapshot(`
     [
       "one step produced more than 200000 effects",
@@ -170,7 +171,7 @@ test('a step, its effects and their messages are limited', () => {
       "one step produced 268435457 characters, more than 268435456",
     ]
   `);
-  expect(verdict('C1\n'.repeat(LIMIT.effectsPerStep))).toBe('read');
+  expect(verdict('C1\n'.repeat(RUN_LIMITS.effectsPerStep))).toBe('read');
 });
 
 test('the effects before a malformed one have been handed over', () => {

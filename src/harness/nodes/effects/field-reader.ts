@@ -1,3 +1,4 @@
+import { RUN_LIMITS } from '../../run-limits.ts';
 import { ProtocolViolation } from '../protocol.ts';
 import { LIMIT, NOTE } from './format.ts';
 
@@ -73,7 +74,7 @@ export class FieldReader {
   rest(): string {
     const end = this.#text.indexOf('\n', this.position);
     if (end < 0) this.#refuse('an effect without an end');
-    if (end - this.position > LIMIT.messageChars) this.#refuse(`a message of ${end - this.position} characters`);
+    if (end - this.position > RUN_LIMITS.messageChars) this.#refuse(`a message of ${end - this.position} characters`);
     const rest = this.#text.slice(this.position, end);
     this.position = end + 1;
     return rest;

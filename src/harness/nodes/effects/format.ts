@@ -56,11 +56,8 @@ export const NOTE = {
   code: 'K',
 } as const;
 
-/** Limits of one step and one field; beyond them the step is a protocol violation. */
+/** Limits of one field, beside those of `../../run-limits.ts`; beyond them the step is a protocol violation. */
 export const LIMIT = {
-  effectsPerStep: 200_000,
-  stepChars: 256 * 1024 * 1024,
-  messageChars: 32 * 1024 * 1024,
   methodChars: 200,
   timerDelayMs: 2 ** 31,
 } as const;

@@ -1,6 +1,7 @@
+import { RUN_LIMITS } from '../../run-limits.ts';
 import { ProtocolViolation } from '../protocol.ts';
 import { FieldReader, notesOf } from './field-reader.ts';
-import { EFFECT, type Effects, LIMIT, NOTE } from './format.ts';
+import { EFFECT, type Effects, NOTE } from './format.ts';
 
 /** Receives a step's effects in order; returns false to discard the rest of the step (a crash between two effects). */
 export type EffectSink = Effects<boolean>;
@@ -11,15 +12,16 @@ export type EffectSink = Effects<boolean>;
  * @throws ProtocolViolation at the first malformed effect; the effects before it have been handed over.
  */
 export function readEffects(text: string, sink: EffectSink, notes = ''): void {
-  if (text.length + notes.length > LIMIT.stepChars) {
+  if (text.length + notes.length > RUN_LIMITS.stepChars) {
     throw new ProtocolViolation(
-      `one step produced ${text.length + notes.length} characters, more than ${LIMIT.stepChars}`,
+      `one step produced ${text.length + notes.length} characters, more than ${RUN_LIMITS.stepChars}`,
     );
   }
   const reader = new FieldReader(text);
   const queue = notes === '' ? undefined : new NoteQueue(notes);
   for (let count = 0; !reader.isAtEnd; count++) {
-    if (count === LIMIT.effectsPerStep) throw new ProtocolViolation(`one step produced more than ${count} effects`);
+    if (count === RUN_LIMITS.effectsPerStep)
+      throw new ProtocolViolation(`one step produced more than ${count} effects`);
     if (queue?.handOver(reader.position, sink) === false || !readEffect(reader, sink)) return;
   }
   queue?.handOver(Number.POSITIVE_INFINITY, sink);

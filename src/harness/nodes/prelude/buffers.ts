@@ -1,6 +1,8 @@
+import { orElse } from '../../../base/or-else.ts';
 import { OUT_OF_BUFFERS } from '../out-of-buffers.ts';
 
 const { construct, apply } = Reflect;
+const { isArray } = Array;
 
 type Callable = (this: unknown, ...args: unknown[]) => unknown;
 type Methods = Record<string, Callable | undefined>;
@@ -22,8 +24,20 @@ const DECODERS = ['fromBase64', 'fromHex'];
  * from them past the network.
  *
  * @param fail told of the error.
+ * @returns a function that tells the size of the buffers that were made since its last call.
  */
-export function guardBuffers(global: typeof globalThis, fail: (error: unknown) => void): void {
+export function guardBuffers(global: typeof globalThis, fail: (error: unknown) => void): () => number {
+  const sizeOfBuffer = sizeGetterOf(ArrayBuffer.prototype);
+  const sizeOfArray = sizeGetterOf(Object.getPrototypeOf(Uint8Array.prototype));
+  const { isView } = ArrayBuffer;
+  let madeBytes = 0;
+  function count(made: unknown): void {
+    madeBytes += apply(isView(made) ? sizeOfArray : sizeOfBuffer, made, []) as number;
+  }
+  function isBuffer(value: unknown): boolean {
+    if (typeof value !== 'object' || isView(value) || isArray(value)) return false;
+    return orElse(() => apply(sizeOfBuffer, value, []), undefined) !== undefined;
+  }
   function notice(error: unknown): unknown {
     if (error instanceof RangeError && `RangeError: ${error.message}` === OUT_OF_BUFFERS) fail(error);
     return error;
@@ -33,14 +47,21 @@ export function guardBuffers(global: typeof globalThis, fail: (error: unknown) =
     construct(target, args, newTarget) {
       try {
         // For any other constructor V8 gives each object a hidden class of its own, and code that uses it stays slow.
-        return construct(target, args, guards.has(newTarget) ? target : newTarget);
+        const made = construct(target, args, guards.has(newTarget) ? target : newTarget);
+        // A view of a buffer takes no memory of its own.
+        if (!isBuffer(args[0])) count(made);
+        return made;
       } catch (error) {
         throw notice(error);
       }
     },
     apply(target, self, args) {
       try {
-        return apply(target, self, args);
+        const before = madeBytes;
+        const made = apply(target, self, args);
+        // A method that has asked a guarded constructor is counted already. `resize` returns nothing.
+        if (madeBytes === before) count(made ?? self);
+        return made;
       } catch (error) {
         throw notice(error);
       }
@@ -61,4 +82,13 @@ export function guardBuffers(global: typeof globalThis, fail: (error: unknown) =
   for (const name of ARRAY_METHODS) replace(Object.getPrototypeOf(Uint8Array.prototype), name);
   for (const name of BUFFER_METHODS) replace(ArrayBuffer.prototype, name);
   for (const name of DECODERS) replace(Uint8Array, name);
+  return () => {
+    const bytes = madeBytes;
+    madeBytes = 0;
+    return bytes;
+  };
+}
+
+function sizeGetterOf(prototype: object): Callable {
+  return Object.getOwnPropertyDescriptor(prototype, 'byteLength')?.get as Callable;
 }

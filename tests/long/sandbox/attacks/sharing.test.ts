@@ -32,21 +32,25 @@ it('servers of one cluster share no objects', async () => {
 
 it('no server hears from another by how much memory is left', async () => {
   const fill = 'globalThis.held = []; try { for (;;) held.push(new ArrayBuffer(1 << 24)); } catch {}';
-  const probe = `let heard = false; try { new ArrayBuffer(400 << 20); } catch { heard = true; }`;
+  const probe = `let heard = false; try { globalThis.probed = new ArrayBuffer(100 << 20); } catch { heard = true; }`;
   const attacks = {
     'one fills it, one looks': `if (env.me === 0) { ${fill} }
         if (env.me === 1) { ${probe} if (heard) return ${IDLE_RAFT}; }`,
-    'one leaves little, one looks': `if (env.me === 0) globalThis.held = new ArrayBuffer(300 << 20);
+    'one leaves little, one looks': `if (env.me === 0) globalThis.held = new ArrayBuffer(100 << 20);
         if (env.me === 1) { ${probe} if (heard) return ${IDLE_RAFT}; }`,
-    'by a method that makes buffers': `if (env.me === 0) globalThis.held = new ArrayBuffer(300 << 20);
-        if (env.me === 1) { const small = new Uint8Array(200 << 20); small.constructor = undefined;
-          try { small.slice(); } catch {} }`,
+    'by a method that makes buffers': `if (env.me === 0) globalThis.held = new ArrayBuffer(60 << 20);
+        if (env.me === 1) { const small = new Uint8Array(40 << 20); small.constructor = undefined;
+          try { globalThis.both = [small, small.slice()]; } catch {} }`,
+    'one catches the system’s refusal': 'try { new ArrayBuffer(2 ** 31); } catch {}',
+    'one catches the refusal in a method': 'try { new ArrayBuffer(8).transfer(2 ** 31); } catch {}',
     'one looks, nobody fills it': `if (env.me === 1) { ${probe} }`,
   };
   const table = Object.fromEntries(Object.entries(attacks).map(([name, make]) => [name, { make }]));
   expect(await verdictsOf(table)).toMatchInlineSnapshot(`
       {
         "by a method that makes buffers": "oom: leader election: the servers ran out of memory",
+        "one catches the refusal in a method": "oom: leader election: the servers ran out of memory",
+        "one catches the system’s refusal": "oom: leader election: the servers ran out of memory",
         "one fills it, one looks": "oom: leader election: the servers ran out of memory",
         "one leaves little, one looks": "oom: leader election: the servers ran out of memory",
         "one looks, nobody fills it": "passed",
