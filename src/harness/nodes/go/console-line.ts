@@ -26,5 +26,5 @@ export function isReading(line: string): boolean {
 
 /** False for the program's own output. */
 export function isForHarness(level: string): boolean {
-  return level === HOLD_LEVEL || level === NOTICE_LEVEL || level === READING_LEVEL;
+  return level === COUNTER_LEVEL || level === HOLD_LEVEL || level === NOTICE_LEVEL || level === READING_LEVEL;
 }
