@@ -110,6 +110,6 @@ function missingPackage(module: string, { errors = [] }: BuildFailure): LabsErro
  * @throws any other error.
  */
 export function leaveOut(error: unknown): void {
-  if (!(error instanceof LabsError) || error.code !== MISSING_PACKAGE) throw error;
+  if (!(error instanceof LabsError) || ![MISSING_PACKAGE, 'no-reference'].includes(error.code)) throw error;
   console.error(`left out: ${error.message}; ${error.hint}`);
 }

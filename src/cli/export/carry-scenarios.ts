@@ -6,6 +6,7 @@ import type { Config } from '../../config/schema.ts';
 import { liesIn } from '../../plan/scenarios/origins.ts';
 import { SOLVED_MARK, solvedMark } from '../../plan/scenarios/solved-mark.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
+import { isLeftover } from '../init/is-leftover.ts';
 
 interface CarriedScenarios {
   /** By their paths from the autograder's config. */
@@ -34,12 +35,18 @@ function mainFilesAmong(files: readonly LoadedScenarios[]): LoadedScenarios[] {
   );
 }
 
+/** Students can read the autograder of Classroom 50, and a stray copy among the stubs may be the solution. */
+function isLeftoverStub(path: string, labFolder: string | undefined): boolean {
+  const [, way] = /^(?:go\/)?stubs\/(.*)/.exec(relative(labFolder ?? path, path).replaceAll(sep, '/')) ?? [];
+  return way?.split('/').some(isLeftover) ?? false;
+}
+
 /** Those files, with their imports and stubs. Undefined if the config names none. */
 export function carryScenarios(config: LoadedConfig, parts: readonly string[]): CarriedScenarios | undefined {
   if (config.scenarioFiles === undefined) return undefined;
   const needed = filesToCarry(config, parts);
   const labs = mainFilesAmong(needed);
-  const inputs = needed.flatMap((file) => file.inputs);
+  const inputs = needed.flatMap((file) => file.inputs.filter((path) => !isLeftoverStub(path, file.labFolder)));
   let top = dirname(inputs[0] ?? '');
   while (top !== dirname(top) && !inputs.every((input) => liesIn(top, input))) top = dirname(top);
   const placeOf = (path: string): string => `scenarios/${relative(top, path).replaceAll(sep, '/')}`;

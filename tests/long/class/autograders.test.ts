@@ -1,6 +1,15 @@
 import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
 import { hash } from 'node:crypto';
-import { chmodSync, cpSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { fromBuffer } from 'yauzl';
@@ -408,10 +417,11 @@ describe('labs export', () => {
     expect(readFileSync(join(cwd, 'out', 'labs.env'), 'utf8')).toContain(`\nGO_VERSION=${version}\n`);
   });
 
-  it('installs no Go for a lab that allows only TypeScript', async () => {
-    const cwd = folderWith(PUBLIC_FILES);
+  it('installs no Go for a lab that allows only TypeScript, and has no backup of its stubs', async () => {
+    const cwd = folderWith({ ...PUBLIC_FILES, 'lab/stubs/tally copy.ts': '// Solved.' });
     expect((await labs(['export', 'classroom50', 'adding', '--out', 'out'], { cwd })).stdout).toMatch(/needs\sno\sGo/);
     expect(readFileSync(join(cwd, 'out', 'labs.env'), 'utf8')).toContain('\nGO_VERSION=\n');
+    expect(readdirSync(join(cwd, 'out', 'scenarios', 'stubs'))).toEqual(['tally.ts']);
   });
 
   it('refuses unknown parts, a folder that is not empty, and grades that are none', async () => {
