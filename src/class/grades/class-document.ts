@@ -69,6 +69,7 @@ const submission = z.object({
     .describe(
       'Present if nothing was handed in, but an adjustment has given the student another status than `missing`.',
     ),
+  isStray: z.literal(true).exactOptional().describe('Present for an upload that fits nobody in the roster.'),
   problem: text.nullable().describe('The reason, in words, for which the submission could not be read or built.'),
   question: text.exactOptional().describe('Something that the staff must review before there is a score.'),
   publicQuestion: text

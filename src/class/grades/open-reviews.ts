@@ -4,6 +4,7 @@ import { shownLine } from '../../base/shown-text.ts';
 import { WHOLE } from '../record/adjustment-targets.ts';
 import { isReviewed, openTests, unadjustedTests } from './adjusted-points.ts';
 import { type ClassDocument, runsIn, type SubmissionGrade } from './class-document.ts';
+import { isOpenStray, strayReview } from './stray-uploads.ts';
 
 /** Something that the staff should look at. Only an `incomplete` submission has no score until then. */
 export interface Review {
@@ -28,7 +29,12 @@ export function openReviews({ submissions, summary }: ClassDocument): Review[] {
   const advisory = (what: Review['what'], id: string, why: string | null | undefined): Review[] =>
     why && !reviewed.has(id) ? [{ id, what, why, remedy: what === 'suspect' ? ACCEPT : '' }] : [];
   return [
-    ...submissions.filter((grade) => grade.status === 'incomplete' && !isUnfinished(grade)).map(incomplete),
+    ...submissions
+      .filter(isOpenStray)
+      .map((grade): Review => ({ id: grade.id, what: 'incomplete', ...strayReview(grade, submissions) })),
+    ...submissions
+      .filter((grade) => grade.status === 'incomplete' && !grade.isStray && !isUnfinished(grade))
+      .map(incomplete),
     ...graded.filter(hasUnbuiltTest).flatMap(({ id, problem }) => advisory('build error', id, problem)),
     ...graded.flatMap(({ id, untouched }) => advisory('untouched', id, untouched)),
     ...summary.suspects.flatMap(({ id, reason }) => advisory('suspect', id, reason)),

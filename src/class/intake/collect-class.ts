@@ -7,21 +7,24 @@ import { NUMBERED_GROUP } from '../people/classroom50.ts';
 import { type Extensions, withExtensions } from '../people/extensions.ts';
 import { joinRosters, type Member } from '../people/join-rosters.ts';
 import { isTestStudent } from '../people/keys.ts';
+import { ownersInName } from '../people/owners-in-name.ts';
 import { Register } from '../people/register.ts';
 import type { Roster } from '../people/roster.ts';
 import type { LatePolicy } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
 import { ownerTest } from './clone-names.ts';
-import { findOwners, hasPath, matchOf, type Owner } from './find-owners.ts';
+import { findOwners, hasPath, matchOf, newOwners, type Owner } from './find-owners.ts';
 import { findSubmissions } from './find-submissions.ts';
 import { type FoundSubmission, isArchiveOf } from './found-submission.ts';
+import { markStrays, NOTHING } from './mark-strays.ts';
+import { reassignUploads } from './reassign-uploads.ts';
 import { withTime } from './submission-time.ts';
 import { type TakenFiles, type TakeOptions, takeFiles } from './take-files.ts';
 import { uploadOrder } from './upload-order.ts';
 
 export interface CollectOptions extends TakeOptions {
   paths: readonly string[];
-  /** Without any roster, everything that is found is graded. */
+  /** Everything that is found is graded. What a roster lacks needs review. */
   rosters: readonly Roster[];
   extensions: readonly Extensions[];
   before: readonly ClassEntry[];
@@ -57,13 +60,29 @@ export async function collectClass(options: CollectOptions, take = takeFiles): P
   rmSync(scratch, { recursive: true, force: true });
   mkdirSync(scratch, { recursive: true });
   try {
-    const members = joinRosters(options.rosters, options.before, warn);
-    const register = new Register(members);
+    const joined = joinRosters(options.rosters, options.before, warn);
+    const hasRoster = joined.some(({ isListed }) => isListed);
+    // An upload that has been a student of its own must not change how today's are read.
+    const people = joined.filter(({ isListed }) => isListed || !hasRoster);
+    const register = new Register(people);
     const isStudent = (id: string) => register.find({ id }).kind !== 'unknown';
-    const hasOwner = members.length === 0 ? undefined : ownerTest(members);
-    const found = await findSubmissions(options.paths, { ...options, scratch, isStudent, hasOwner, warn });
-    const { owners, strays } = findOwners(members, openPossibleDownloads(members, found, warn), warn);
-    for (const { id } of strays) warn(`${id} is not graded, because the roster does not have this name`);
+    const hasOwner = people.length === 0 ? undefined : ownerTest(people);
+    const ignored: string[] = [];
+    const onIgnored = (shown: string) => {
+      ignored.push(shown);
+      warn(`ignored: ${shown} is neither a folder nor an archive`);
+    };
+    const searched = await findSubmissions(options.paths, { ...options, scratch, isStudent, hasOwner, onIgnored });
+    const found = openPossibleDownloads(joined, searched, warn);
+    const { members, inDoubt } = reassignUploads(joined, found);
+    const { owners, strays } = findOwners(members, found, warn);
+    owners.push(...newOwners(strays, owners));
+    for (const owner of owners.filter(({ sources, isUnclear }) => sources.length === 0 && !isUnclear)) {
+      owner.isUnclear = inDoubt.has(owner.id);
+      if (owner.isUnclear || (found.length === 0 && owner.earlier?.question === UNCLEAR))
+        warn(`it is unclear which upload is that of ${owner.id}; grade the download again, with a roster that tells`);
+    }
+    const unusable = unusableFiles(ignored, owners);
     // One member's time is that of the whole group, as far as it has handed in together.
     const workOf = ({ id, sources: [source], student: { group }, earlier }: Owner) =>
       source ?? (group && earlier?.digest ? `${group} ${earlier.digest}` : id);
@@ -79,7 +98,7 @@ export async function collectClass(options: CollectOptions, take = takeFiles): P
       // A roster may have shown that the submission in doubt is somebody else's.
       if (mayEndDoubts && owner.earlier?.question === UNCLEAR && owner.earlier.digest === '')
         owner.earlier = { ...owner.earlier, isMissing: true };
-      return { owner, ...newSource(owner, warn) };
+      return { owner, ...(unusable.get(owner) ?? newSource(owner, warn)) };
     });
     const staffPaths = [options.codeFolder, ...options.rosters.map(({ file }) => file)].map((each) => resolve(each));
     const places = [...staffPaths, ...owners.flatMap(({ path }) => path ?? [])];
@@ -93,18 +112,21 @@ export async function collectClass(options: CollectOptions, take = takeFiles): P
       (source, place) => take(source, options, join(scratch, `submission-${place}`)),
       options,
     );
-    const search = { hasSearched: options.paths.length > 0, strays: strays.length };
     let entries: ClassEntry[] = [];
     for (const { owner, source, question } of handIns) {
       if (isTestStudent(owner) && (source ?? question ?? owner.earlier) === undefined) continue;
       const files = source && taken.get(source.uploads);
       const { earlier } = owner;
       const keepsTime = earlier !== undefined && (options.keepingTime?.includes(earlier) ?? false);
-      const entry = entryOf(owner, question === undefined ? files : { question }, search);
+      const entry = entryOf(owner, question === undefined ? files : { question });
       const timed = withTime(entry, { earlier, source, stated: statedFor(owner), keepsTime, policy: options.policy });
       entries.push(withPlatformDeadline(timed, owner));
     }
-    if (entries.every(({ isMissing }) => isMissing)) throw noneFound(members[0]?.id ?? '', strays);
+    if (entries.every(({ isMissing, isListed }) => isMissing || (hasRoster && !isListed))) {
+      const unlisted = entries.filter(({ isListed }) => !isListed);
+      throw noneFound(people[0]?.id ?? '', unlisted);
+    }
+    entries = markStrays(entries, owners, warn);
     entries = withExtensions(entries, options.extensions, warn);
     entries.sort((a, b) => (a.id < b.id ? -1 : 1));
     return { entries, warnings: [...warnings, ...timeWarnings(entries, options.policy)] };
@@ -148,11 +170,16 @@ async function takeAll(
   return taken;
 }
 
+interface HandIn {
+  source?: FoundSubmission | undefined;
+  question?: string;
+}
+
 /** The submission that has to be read for a student. There is none if the run has a newer one, or in case of doubt. */
 function newSource(
   { id, path, sources: [source], isUnclear, earlier }: Owner,
   warn: (warning: string) => void,
-): { source?: FoundSubmission | undefined; question?: string } {
+): HandIn {
   if (path && source === undefined) warn(`the roster gives ${id} the path ${path}, which does not exist`);
   if (isUnclear) return { question: UNCLEAR };
   const order = path ? 'unrelated' : uploadOrder(source, earlier);
@@ -176,35 +203,43 @@ function withPlatformDeadline({ platformDeadline: _, ...entry }: ClassEntry, own
   return { ...entry, ...(platformDeadline && { platformDeadline }) };
 }
 
-/** @param strays number of submissions that nobody in the roster has: one of them may be the student's. */
-function entryOf(
-  owner: Owner,
-  files: TakenFiles | undefined,
-  { hasSearched, strays }: { hasSearched: boolean; strays: number },
-): ClassEntry {
-  const { id, student, isListed, path, earlier } = owner;
+function entryOf(owner: Owner, files: TakenFiles | undefined): ClassEntry {
+  const { id, student, isListed, isEnrolled = false, isOfGroup, path, earlier } = owner;
   const nothing = { digest: '', problem: null, isMissing: false, leftOut: [], submittedAtMs: null };
   const facts = {
     id,
     student,
     isListed,
+    isEnrolled,
     hasPath: hasPath(owner),
     extension: earlier?.extension ?? null,
     ...(earlier?.adjustments && { adjustments: earlier.adjustments }),
     ...(earlier?.term && { term: earlier.term }),
   };
-  if (files !== undefined && 'digest' in files) return { ...nothing, ...files, ...facts };
+  if (files !== undefined && 'digest' in files)
+    return { ...nothing, ...files, ...facts, ...(isOfGroup && { isOfGroup }) };
   if (earlier !== undefined && !earlier.isMissing) return { ...earlier, ...files, ...facts };
   if (files !== undefined) return { ...nothing, ...files, ...facts };
-  let problem = 'nothing was submitted';
-  if (path) problem = `nothing was found at the roster’s path, ${basename(path)}`;
-  else if (!hasSearched) problem = earlier?.problem ?? problem;
-  else if (strays > 0)
-    problem = `nothing was found under this name, but ${strays} submitted under a name that is not in the roster`;
+  const problem = path ? `nothing was found at the roster’s path, ${basename(path)}` : NOTHING;
   return { ...nothing, ...facts, problem, isMissing: true };
 }
 
-function noneFound(id: string, found: readonly FoundSubmission[]): LabsError {
+/** A file such as `ann.pdf` may be all that a student has handed in. */
+function unusableFiles(files: readonly string[], owners: readonly Owner[]): Map<Owner, HandIn> {
+  const register = new Register(owners.filter(({ isListed }) => isListed));
+  return new Map(
+    files.flatMap((file) =>
+      (ownersInName(basename(file).replace(/(\.[a-z]\w*)+$/i, ''), register)?.people ?? [])
+        .filter(({ sources, isUnclear, earlier }) => sources.length === 0 && !isUnclear && !earlier?.digest)
+        .map((owner) => [
+          owner,
+          { question: `only ${basename(file)} was found, which is neither a folder nor an archive` },
+        ]),
+    ),
+  );
+}
+
+function noneFound(id: string, found: readonly ClassEntry[]): LabsError {
   const names = found.map((submission) => submission.id).slice(0, 5);
   const groups = names.some((name) => NUMBERED_GROUP.test(name))
     ? '; for the groups of Classroom 50, collect the scores and add their table with --roster'

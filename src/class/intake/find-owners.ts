@@ -1,8 +1,10 @@
 import { existsSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { listNames } from '../../base/first-names.ts';
+import { classroom50GroupOf } from '../people/classroom50.ts';
 import type { Member } from '../people/join-rosters.ts';
 import { haveOtherNames, keysOf, shownPerson } from '../people/keys.ts';
+import { ownersInName } from '../people/owners-in-name.ts';
 import { Register } from '../people/register.ts';
 import { matchClones, type NameMatch } from './clone-names.ts';
 import { submissionAt } from './find-submissions.ts';
@@ -13,6 +15,8 @@ export interface Owner extends Member {
   sources: FoundSubmission[];
   /** True if the staff has to say which submission is the student's. */
   isUnclear: boolean;
+  /** True if the submission is named after the student's group. */
+  isOfGroup?: boolean;
 }
 
 const TOLD_MAX = 10;
@@ -39,7 +43,11 @@ export function findOwners(
     open.filter(({ platform }) => platform === undefined),
     owners.filter(({ isListed }) => isListed),
   );
-  const matches = open.map((source) => ({ source, ...(clones.get(source) ?? matchOf(source, register)) }));
+  const listed = new Register(owners.filter(({ isListed }) => isListed));
+  const matches = open.map((source) => ({
+    source,
+    ...orByWords(clones.get(source) ?? matchOf(source, register), source, listed),
+  }));
   const hasPlatformIds =
     2 * matches.filter(({ source, match }) => match.kind === 'found' && numberOf(source) === match.person.id).length >
     matches.length;
@@ -50,12 +58,23 @@ export function findOwners(
       for (const person of people) person.isUnclear ||= !hasPath(person);
     };
     if (group.length > 0) {
-      for (const member of group) if (!hasPath(member)) member.sources.push(source);
+      if (group.every(hasPath)) warn(`${source.shown} is not read, because a roster gave each member a path`);
+      for (const member of group.filter((each) => !hasPath(each))) {
+        member.sources.push(source);
+        member.isOfGroup = hasNamedGroup(member);
+      }
     } else if (match.kind === 'unknown') strays.push(source);
     else if (match.kind === 'unclear') doubt(match.people, match.reason);
-    else if (hasPath(match.person))
+    else if (hasPath(match.person)) {
       warn(`${source.shown} is not read, because a roster gave ${match.person.id} a path`);
-    else if (match.by === 'name' && hasPlatformIds && numberOf(source) !== undefined && /^\d+$/.test(match.person.id)) {
+      // The path may have a typo.
+      match.person.isUnclear ||= Boolean(match.person.path) && match.person.sources.length === 0;
+    } else if (
+      match.by === 'name' &&
+      hasPlatformIds &&
+      numberOf(source) !== undefined &&
+      /^\d+$/.test(match.person.id)
+    ) {
       doubt([match.person], `it has the name of ${shownPerson(match.person)}, but a different id`);
     } else if (source.platform === 'Moodle' && haveOtherNames(source.student, match.person.student)) {
       // The number of a group may be that of a participant as well.
@@ -84,6 +103,21 @@ export function findOwners(
     match.person.student = { ...match.person.student, ...source.student, ...match.person.student };
   }
   return { owners, strays };
+}
+
+/** A group on Classroom 50 is called after its members, and a repository belongs to those whom the platform's table names. */
+function hasNamedGroup(member: Member): boolean {
+  const { group, student_repository_name: repository } = member.student;
+  return group !== undefined && repository === undefined && classroom50GroupOf(member) === undefined;
+}
+
+/** Only a name that no platform has written, and that fits nobody as a whole, is searched for an id. */
+function orByWords(found: NameMatch<Owner>, source: FoundSubmission, listed: Register<Owner>): NameMatch<Owner> {
+  if (found.match.kind !== 'unknown' || found.group.length > 0 || source.platform !== undefined) return found;
+  const { people = [], isGroup } = ownersInName(source.id, listed) ?? {};
+  const [person] = people;
+  if (person === undefined) return found;
+  return isGroup ? { ...found, group: people } : { match: { kind: 'found', person, by: 'id' }, group: [] };
 }
 
 /** True if a roster has chosen the student's submission, today or at an earlier start. */
@@ -130,18 +164,20 @@ export function matchOf(source: FoundSubmission, register: Register<Owner>): Nam
   return { match, group: isOwnName && !isMember ? [] : group };
 }
 
-/** Students for submissions without a roster. Canvas' id is added to a name that several students have. */
-function newOwners(sources: readonly FoundSubmission[], known: readonly Owner[]): Owner[] {
+/** Students for submissions that no roster has. Canvas' id is added to a name that several students have. */
+export function newOwners(sources: readonly FoundSubmission[], known: readonly Owner[]): Owner[] {
   const numbers = new Map<string, Set<string | undefined>>();
   for (const { id, student } of [...known, ...sources])
     numbers.set(id, (numbers.get(id) ?? new Set()).add(student.canvas_id));
   const owners = new Map(known.map((owner) => [owner.id, owner]));
   for (const source of sources) {
     const { student } = source;
-    const id =
+    let id =
       student.canvas_id !== undefined && numbers.get(source.id)?.size !== 1
         ? `${source.id}_${student.canvas_id}`
         : source.id;
+    // A participant's number may be the id of somebody else in the roster.
+    if (owners.get(id)?.isListed) id = `${id}_${source.platform ?? 'upload'}`;
     const other = owners.get(id);
     if (other === undefined)
       owners.set(id, {

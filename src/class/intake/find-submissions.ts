@@ -20,7 +20,8 @@ export interface Search extends Pick<TakeOptions, 'sandbox' | 'layout' | 'labs'>
   isStudent: (name: string) => boolean;
   /** True if a submission of this name would be somebody's, also as a clone or a group's work. Absent without a roster. */
   hasOwner?: ((name: string) => boolean) | undefined;
-  warn: (warning: string) => void;
+  /** Gets the place of each file that is neither a folder nor an archive. */
+  onIgnored: (shown: string) => void;
 }
 
 /** A folder full of submissions, or an unpacked download. */
@@ -75,7 +76,7 @@ async function submissionsIn(collection: Collection, search: Search): Promise<Fo
   const unowned = new Map(places.filter((place) => !isOwned(place, search)).map((place) => [place.shown, place]));
   const found = joinUploads(places.filter((place) => !downloads.has(place))).map((each) => {
     const folder = each.platform === undefined ? unowned.get(each.shown) : undefined;
-    const inside = folder === undefined ? [] : joinUploads(placesIn(folder, { ...search, warn: () => {} }));
+    const inside = folder === undefined ? [] : joinUploads(placesIn(folder, { ...search, onIgnored: () => {} }));
     return looksLikeDownload(inside) ? { ...each, inside } : each;
   });
   for (const download of downloads.values()) found.push(...(await submissionsIn(download, search)));
@@ -93,7 +94,7 @@ function placesIn(collection: Collection, search: Search): Place[] {
     if (name === GRADESCOPE_LIST || search.scratch.startsWith(`${resolve(path, name)}/`)) return [];
     const place = placeAt(join(path, name));
     if (place !== undefined) return [{ ...place, shown: join(shown, name), problem: problems?.get(name) }];
-    search.warn(`ignored: ${join(shown, name)} is neither a folder nor an archive`);
+    search.onIgnored(join(shown, name));
     return [];
   });
   return withWholeLogins(places, search.isStudent);

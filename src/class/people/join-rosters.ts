@@ -9,6 +9,8 @@ import type { Roster, RosterEntry } from './roster.ts';
 export interface Member extends RosterEntry {
   /** True if a roster has the student, today or earlier. */
   isListed: boolean;
+  /** True if a roster says that the student is in the class, and does not just correct something. */
+  isEnrolled?: boolean;
   earlier?: ClassEntry;
 }
 
@@ -30,10 +32,11 @@ export function joinRosters(
     const pairs = paired(entries, members, file);
     for (const [entry, member] of pairs) {
       if (member === undefined) {
-        members.push({ ...entry, isListed: true });
+        members.push({ ...entry, isListed: true, isEnrolled: enrols(entry) });
         continue;
       }
       member.student = { ...member.student, ...entry.student };
+      member.isEnrolled ||= enrols(entry);
       if (entry.path !== undefined) member.path = entry.path ?? member.path ?? null;
       member.time = entry.time ?? (entry.platformTime ? undefined : member.time);
       member.platformTime = entry.platformTime || (member.platformTime ?? entry.platformTime);
@@ -44,9 +47,13 @@ export function joinRosters(
     if (place > 0 && added.length > 0) warn(`only ${file} has these students: ${listNames(added, TOLD_MAX)}`);
   }
   for (const [earlier, member] of paired(before, members, 'the run')) {
-    const { id, student, isListed } = earlier;
-    if (member === undefined) members.push({ id, student, path: undefined, isListed, earlier });
-    else Object.assign(member, { id: isListed ? id : member.id, student: { ...student, ...member.student }, earlier });
+    // A run that does not say so has had a list of the class if that has left no other student.
+    const { id, student, isListed, isEnrolled = before.every((each) => each.isListed) } = earlier;
+    if (member === undefined) members.push({ id, student, path: undefined, isListed, isEnrolled, earlier });
+    else {
+      Object.assign(member, { id: isListed ? id : member.id, student: { ...student, ...member.student }, earlier });
+      member.isEnrolled ||= isEnrolled;
+    }
   }
   const ids = new Map<string, Member>();
   for (const member of members) {
@@ -58,6 +65,11 @@ export function joinRosters(
     ids.set(member.id, member);
   }
   return members;
+}
+
+/** A row without a name that gives a time, a path, a group or an excuse may stand in a table of a few students. */
+function enrols({ student: { name, group, excused }, time, path, platformTime }: RosterEntry): boolean {
+  return name !== undefined || platformTime !== undefined || !(time || path || group || excused);
 }
 
 function paired<P extends Person>(

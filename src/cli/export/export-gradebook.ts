@@ -2,7 +2,9 @@ import { dirname, join, resolve } from 'node:path';
 import { known } from '../../base/assert.ts';
 import { EXIT, LabsError } from '../../base/errors.ts';
 import { groupBy } from '../../base/group-by.ts';
+import { shownPath } from '../../base/paths.ts';
 import { noteNoEffect, printNotes } from '../../base/print-notes.ts';
+import { shellWord } from '../../base/shell-word.ts';
 import { ERROR_MAX, shownLine } from '../../base/shown-text.ts';
 import { type CanvasRequest, fillCanvasExport, fillCanvasTerm } from '../../class/gradebooks/canvas-csv.ts';
 import { type CappedScore, type FilledExport, type Gradebook, whyNoMark } from '../../class/gradebooks/gradebook.ts';
@@ -13,6 +15,7 @@ import type { ClassDocument } from '../../class/grades/class-document.ts';
 import { classWarnings, recountWarnings } from '../../class/grades/class-warnings.ts';
 import { openReviews } from '../../class/grades/open-reviews.ts';
 import { findGrades, readClassDocument } from '../../class/grades/read-class-document.ts';
+import { isOpenStray, strayReview } from '../../class/grades/stray-uploads.ts';
 import { withNames } from '../../class/run/private-names.ts';
 import { RunFolder } from '../../class/run/run-folder.ts';
 import { numberIn, Table } from '../../class/tables/table.ts';
@@ -46,7 +49,7 @@ export function exportCsv(run: string, { out, bom: hasBom = false }: ExportOptio
   const folder = TermFolder.find(run);
   const term = folder?.readDocument();
   printNotes('warning', folder?.runs().flatMap(({ spec }) => recountWarnings(spec)) ?? []);
-  for (const each of gradedRuns(run, term) ?? []) warnOfSuspects(readClassDocument(each));
+  for (const each of gradedRuns(run, term) ?? []) checkReviews(readClassDocument(each), each);
   write(term === undefined ? plainCsv(readGradebook(run), { hasBom }) : termCsv(term, { hasBom }), out);
 }
 
@@ -173,8 +176,23 @@ function readGradebook(run: string): TitledGradebook {
   const outside =
     assignment !== undefined && !counts ? [`${folder} is not the run that counts as ${assignment} in a term`] : [];
   printNotes('warning', [...classWarnings(gradebook, RunFolder.specIn(folder)), ...outside]);
-  warnOfSuspects(gradebook);
+  checkReviews(gradebook, folder);
   return { ...gradebook, title };
+}
+
+/** @throws LabsError while an upload has no student, who would get no score for it. */
+function checkReviews(document: ClassDocument, folder: string): void {
+  const strays = document.submissions.filter(isOpenStray);
+  const reviews = strays.map((grade) => ({ id: grade.id, ...strayReview(grade, document.submissions) }));
+  const [first] = reviews;
+  if (first !== undefined) {
+    const lines = reviews.map(({ id, why }) => `\n  ${shownLine(id)}: ${shownLine(why, ERROR_MAX)}`);
+    throw new LabsError('stray-upload', `nothing is exported, because a student may lack a score:${lines.join('')}`, {
+      hint: shownLine(first.remedy, ERROR_MAX).replace('--out RUN', () => `--out ${shellWord(shownPath(folder))}`),
+      exitCode: EXIT.inconclusive,
+    });
+  }
+  warnOfSuspects(document);
 }
 
 /** A suspicion changes no score, so nothing in the exported file shows it. */

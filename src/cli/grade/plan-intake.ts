@@ -74,5 +74,7 @@ function studentsCalled(
   graded: GradedClass | undefined,
 ): ClassEntry[] {
   const shownIds = graded?.document.submissions.map(({ id }) => id) ?? [];
-  return (names?.split(',') ?? []).map((text) => entries[shownIds.indexOf(text)] ?? findStudent(entries, text));
+  // An upload's name may have a comma.
+  const texts = names !== undefined && entries.some(({ id }) => id === names) ? [names] : names?.split(',');
+  return (texts ?? []).map((text) => entries[shownIds.indexOf(text)] ?? findStudent(entries, text));
 }

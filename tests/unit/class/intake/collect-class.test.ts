@@ -194,10 +194,11 @@ describe('with a roster', () => {
           "98767 | raft.ts | Bo Ek",
           "al1 | raft.ts | ann lee",
           "cy |  | the submission cy.rar is an archive in an unsupported format: use .zip or .tar.gz",
-          "zoe |  | nothing was found under this name, but 1 submitted under a name that is not in the roster",
+          "other | raft.ts",
+          "zoe |  | nothing was found under this name, but an upload that fits nobody in the roster may be this student’s",
         ],
         "warnings": [
-          "other is not graded, because the roster does not have this name",
+          "class/other fits nobody in the roster",
           "late in Canvas, but the config has no late policy: 10233",
         ],
       }
@@ -297,6 +298,8 @@ test('a start without submissions does not forget that one of them may be a miss
   const second = await collectClass({ ...options, paths: [], rosters: [], before: first.entries });
   expect(second.entries.map(({ problem }) => problem)).toEqual([
     null,
-    'nothing was found under this name, but 1 submitted under a name that is not in the roster',
+    'nothing was found under this name, but an upload that fits nobody in the roster may be this student’s',
+    null,
   ]);
+  expect(second.entries[2]).toMatchObject({ id: 'bobby', isStray: true });
 });

@@ -25,7 +25,7 @@ async function owners(files: readonly string[], { roster, before = [], paths = [
   });
   const warn = () => {};
   const members = joinRosters(roster === undefined ? [] : [readRoster(join(home, 'roster.csv'), null)], before, warn);
-  const search = { sandbox, scratch: folderWith({}), isStudent: () => false, warn };
+  const search = { sandbox, scratch: folderWith({}), onIgnored: () => {}, isStudent: () => false };
   const found = await findSubmissions(
     paths.map((path) => join(home, path)),
     search,

@@ -204,7 +204,7 @@ describe('clones', () => {
       'a stranger whose name ends like a student’s',
       { 'lab3-octo-ann': 'good', 'lab3-not-ann': 'half', 'lab3-cdoe': 'half' },
       ROSTER,
-      '4 - 2',
+      '4 - 2 ?',
     ],
     ['one name with two readings', { 'lab3-octo-ann': 'good' }, ROSTER, '? ? -'],
     [
@@ -220,7 +220,7 @@ describe('clones', () => {
       'id,team\nann,Team Rocket\nbob,Team Rocket\ncy,',
       '4 4 2',
     ],
-    ['a copy among plain folders', { ann: 'good', bob: 'good', 'old-ann': 'half' }, 'id\nann\nbob', '4 4'],
+    ['a copy among plain folders', { ann: 'good', bob: 'good', 'old-ann': 'half' }, 'id\nann\nbob', '4 4 ?'],
   ])('with %s', async (_, code, roster, marks) => {
     expect(await marksAfter({ files: folders(code), rosters: [roster] })).toEqual([marks]);
   });
