@@ -17,7 +17,7 @@ import type { DeclaredLab } from '../../testkit/lab-test/user-scenario.ts';
 import { addGoDeclarations, requireSameModule } from './add-go-module.ts';
 import { HandedOut, recordHandout } from './handed-out.ts';
 import { publicFilesIn } from './public-files.ts';
-import { refuseGiveaways } from './refuse-giveaways.ts';
+import { type Elsewhere, refuseGiveaways } from './refuse-giveaways.ts';
 import { isSameFile, obstacleTo, replaceFiles } from './replace-files.ts';
 import { checkStubs, stubsOf, stubsToAdd } from './stubs-to-add.ts';
 import { stubsToPublish } from './stubs-to-publish.ts';
@@ -31,6 +31,7 @@ export interface GivenLab {
   declared: DeclaredLab;
   /** The paths of the files that students get, apart from the stubs. */
   publicFiles: readonly string[];
+  elsewhere: Elsewhere;
   solvedMark: string | undefined;
 }
 
@@ -140,7 +141,12 @@ function stageStubs(lab: GivenLab, others: readonly string[], workspace: Student
   const stubs = stubsOf(lab.folder, language);
   const otherStubs = others.map((other) => stubsOf(other, language));
   const { files, leftOut } = stubsToPublish(lab.folder, language);
-  const shared = refuseGiveaways(lab.folder, lab.declared, { language, stubs: files, others: lab.publicFiles });
+  const shared = refuseGiveaways(
+    lab.folder,
+    lab.declared,
+    { language, stubs: files, others: lab.publicFiles },
+    lab.elsewhere,
+  );
   checkStubs({ stubs, ways: [...files.keys()] }, lab.declared, otherStubs, workspace);
   if (language === 'go')
     for (const other of [workspace.labTree?.moduleFolder ?? workspace.codeFolder, ...otherStubs])

@@ -1,3 +1,4 @@
+import { statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { isOutside, realPath, shownPath } from '../../base/paths.ts';
@@ -9,9 +10,10 @@ import { gradedPart } from '../../report/graded-part.ts';
 import { findSolutions } from '../grade/find-solutions.ts';
 import { withStaffScenarios } from '../grade/staff-scenarios.ts';
 import { tryLocally } from '../grade/try-locally.ts';
+import type { Elsewhere } from './refuse-giveaways.ts';
 
 /**
- * Checks a lab under the staff's config, and returns its files of tests that students get.
+ * Checks a lab under the staff's config, and returns its files of tests that students get, with what they must not get.
  *
  * @param folder the real path of the lab.
  * @param workspace the student's folder, whose config says nothing about the lab.
@@ -21,7 +23,7 @@ export async function checkBeforeHandout(
   folder: string,
   configPath: string | undefined,
   workspace?: string,
-): Promise<LoadedScenarios[]> {
+): Promise<{ given: LoadedScenarios[]; elsewhere: Elsewhere }> {
   const config = withStaffScenarios(configOf(folder, configPath, workspace));
   const { scenarioFiles = [], course } = config;
   const own = scenarioFiles.filter(({ labFolder }) => labFolder === folder);
@@ -32,8 +34,13 @@ export async function checkBeforeHandout(
       testsOf(course, id).some(({ entry }) => entry.name === own[0]?.lab?.name) &&
       gradedPart(id, config).tests.length > 0,
   );
-  if (parts.length > 0) await tryLocally(findSolutions(undefined, config), parts, config);
-  return given;
+  const solutions = parts.length > 0 ? findSolutions(undefined, config) : [];
+  if (parts.length > 0) await tryLocally(solutions, parts, config);
+  const folders = solutions.flatMap(({ path, testIds }) =>
+    testIds === undefined && statSync(path).isDirectory() ? path : [],
+  );
+  const hidden = own.flatMap(({ inputs }) => inputs).filter((path) => !given[0]?.inputs.includes(path));
+  return { given, elsewhere: { solutions: folders, hidden } };
 }
 
 /** Without a config that names the lab, it has the usual settings. */

@@ -1,7 +1,7 @@
 // Compares what a handout would publish with what only the staff have. Names do not tell: any file may be a copy.
 
-import { readFileSync } from 'node:fs';
-import { join, posix } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
+import { join, posix, resolve } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { shownPath } from '../../base/paths.ts';
 import type { Language } from '../../sdk/lab.ts';
@@ -19,6 +19,8 @@ const LINE_CHARS_MIN = 12;
 /** A file with this share of another's telling lines is an earlier or a later version of it. */
 const SHARE_OF_COPY = 2 / 3;
 const LINES_OF_COPY_MIN = 3;
+/** A stub with this share of its solution's lines may be an earlier version of it. */
+const SHARE_OF_VERSION = 0.9;
 
 /** A file of the staff, with the stub that has its place. */
 interface StaffFile {
@@ -38,13 +40,26 @@ export interface Published {
   others: readonly string[];
 }
 
+/** What the staff keep outside the usual places in a lab's folder. */
+export interface Elsewhere {
+  /** The folders of solutions that the config names. */
+  solutions: readonly string[];
+  /** The files that only hidden tests import. */
+  hidden: readonly string[];
+}
+
 /**
  * Returns the shared stubs: the code that students get as it is in the solution, at the same place.
  *
  * @throws LabsError if any other file gives away the solution, the hidden tests or the bugs.
  */
-export function refuseGiveaways(lab: string, declared: DeclaredLab, { language, stubs, others }: Published): string[] {
-  const all = staffFilesOf(lab);
+export function refuseGiveaways(
+  lab: string,
+  declared: DeclaredLab,
+  { language, stubs, others }: Published,
+  elsewhere?: Elsewhere,
+): string[] {
+  const all = staffFilesOf(lab, elsewhere);
   const [shared, secret] = [all.filter(isGiven), all.filter((file) => !isGiven(file))];
   const known = all.map(({ stub = '' }) => squeeze(stub)).join('\n');
   const secrets = secret.map(({ path, text }) => {
@@ -94,23 +109,40 @@ function refuseUnstubbed(folder: string, { nodes, clerk }: DeclaredLab, solution
   const bugIn = ({ way }: StaffFile) =>
     bugs.find(({ patches }) => patches.some(({ file }) => posix.join(file) === way));
   const isInComments = (file: StaffFile): boolean => !isGiven({ ...file, stub: linesOf(file.stub ?? '').join('') });
-  const file = code
-    .filter(isGiven)
-    .find((each) => isInComments(each) || (makesNode(each) && (code.every(isGiven) || bugIn(each))));
+  // The solution has changed since it was copied. A real stub is shorter, and lacks the lines in which students make mistakes.
+  const isEarlierVersion = ({ way, text, stub = '' }: StaffFile): boolean => {
+    const [lines, whole] = [linesOf(text), squeeze(stub)];
+    const places = bugs.flatMap(({ patches }) => patches.filter(({ file }) => posix.join(file) === way));
+    const hasAllPlaces = places.length > 0 && places.every(({ find }) => whole.includes(squeeze(find)));
+    const hasMostLines = lines.filter((line) => whole.includes(line)).length >= lines.length * SHARE_OF_VERSION;
+    return hasMostLines && (hasAllPlaces || linesOf(stub).length >= lines.length);
+  };
+  const isComplete = (file: StaffFile): boolean => isGiven(file) || isEarlierVersion(file);
+  const file = code.find(
+    (each) =>
+      (isGiven(each) && isInComments(each)) ||
+      (isComplete(each) && makesNode(each) && (code.every(isComplete) || bugIn(each))),
+  );
   if (file === undefined) return;
   const bug = bugIn(file);
   throw new LabsError(
     'bad-lab',
-    `the stub ${shownPath(join(folder, 'stubs', file.way))} has all the code of ${shownPath(file.path)}`,
+    `the stub ${shownPath(join(folder, 'stubs', file.way))} has ${isGiven(file) ? 'all' : 'nearly all'} the code of ${shownPath(file.path)}`,
     {
       hint: `delete what students must write, also from comments${bug ? `; if they get this file finished, remove the bug '${bug.id}' and any other in it from bugs.json` : ''}`,
     },
   );
 }
 
-function staffFilesOf(lab: string): StaffFile[] {
-  const solutions = LANGUAGES.flatMap((language) => {
-    const folder = join(folderFor(lab, language), 'solution');
+function staffFilesOf(
+  lab: string,
+  { solutions: named, hidden }: Elsewhere = { solutions: [], hidden: [] },
+): StaffFile[] {
+  const folders = new Map([
+    ...named.map((folder) => [folder, existsSync(join(folder, 'go.mod')) ? 'go' : 'typescript'] as const),
+    ...LANGUAGES.map((language) => [join(folderFor(lab, language), 'solution'), language] as const),
+  ]);
+  const solutions = [...folders].flatMap(([folder, language]) => {
     const stubs = readCodeFolder(stubsOf(lab, language)).files;
     const files = [...readCodeFolder(folder).files];
     // A solution that was written in a workspace has a copy of the lab's public files.
@@ -127,9 +159,10 @@ function staffFilesOf(lab: string): StaffFile[] {
         stub: stubs.get(way)?.toString(),
       }));
   });
-  const others = ['hidden.ts', 'bugs.json', 'go/bugs.json'].flatMap((way) => {
-    const text = orNothing(() => readFileSync(join(lab, way), 'utf8'));
-    return text === undefined ? [] : { path: join(lab, way), way, text };
+  const others = ['hidden.ts', 'bugs.json', 'go/bugs.json', ...hidden].flatMap((way) => {
+    const path = resolve(lab, way);
+    const text = orNothing(() => readFileSync(path, 'utf8'));
+    return text === undefined ? [] : { path, way, text };
   });
   return [...solutions, ...others];
 }

@@ -52,9 +52,9 @@ export async function writeLabWorkspace(
   const labs: GivenLab[] = [];
   for (const [lab, publicFiles] of copied) {
     if (existing) refuseStaffFiles(lab, existing.folder);
-    const files = await checkBeforeHandout(lab, options.configPath, existing?.folder);
+    const { given: files, elsewhere } = await checkBeforeHandout(lab, options.configPath, existing?.folder);
     const declared = known(files[0]?.lab, 'definition of the lab');
-    labs.push({ folder: lab, declared, publicFiles, solvedMark: solvedMark(files) });
+    labs.push({ folder: lab, declared, publicFiles, elsewhere, solvedMark: solvedMark(files) });
   }
   const { course, told, added } = await (existing
     ? addLabs(existing, labs, staged)

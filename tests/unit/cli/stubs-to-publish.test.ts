@@ -7,7 +7,7 @@ import { LabsError } from '../../../src/base/errors.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { realPath } from '../../../src/base/paths.ts';
 import { isLeftover } from '../../../src/cli/init/is-leftover.ts';
-import { refuseGiveaways } from '../../../src/cli/init/refuse-giveaways.ts';
+import { type Elsewhere, refuseGiveaways } from '../../../src/cli/init/refuse-giveaways.ts';
 import { stubsToPublish } from '../../../src/cli/init/stubs-to-publish.ts';
 import type { Language } from '../../../src/sdk/lab.ts';
 import { folderWith } from '../../cli/labs.ts';
@@ -32,9 +32,9 @@ function example() {
     place,
     read: (way: string) => readFileSync(join(lab, way), 'utf8'),
     write: (way: string, text: string | Buffer) => writeFileSync(place(way), text),
-    publish(language: Language = 'typescript', others: string[] = []) {
+    publish(language: Language = 'typescript', others: string[] = [], elsewhere?: Elsewhere) {
       const { files, leftOut } = stubsToPublish(lab, language);
-      const shared = refuseGiveaways(lab, DECLARED, { language, stubs: files, others: others.map(place) });
+      const shared = refuseGiveaways(lab, DECLARED, { language, stubs: files, others: others.map(place) }, elsewhere);
       return { ways: [...files.keys()], leftOut, shared };
     },
   };
@@ -144,6 +144,27 @@ test.for<[string, Change, string]>([
   change(lab);
   expect(() => lab.publish()).toThrow(words);
 });
+
+test.for([
+  ['one line has changed', (text) => text.replace('PING_MS', 'PING_MS + 1')],
+  ['has grown', (text) => `${text}console.log('one');\nconsole.log('two');\n`],
+] as const)('a stub that was never emptied is refused although its solution %s', ([, change]) => {
+  const { read, write, publish } = example();
+  write('stubs/server.ts', read('solution/server.ts'));
+  write('solution/server.ts', read('solution/server.ts').replace(/\nexport function makeServer[\s\S]*/, change));
+  expect(publish).toThrow(/server.ts has nearly all the code of/);
+});
+
+test.for(['mine/extra.ts', 'secrets.ts'])(
+  'a copy of %s is refused if the config or a hidden test makes it a secret',
+  (way) => {
+    const { place, write, publish } = example();
+    for (const each of [way, 'stubs/notes.ts']) write(each, 'export const answers = [6, 8, 2, 4];\n');
+    expect(publish().ways).toContain('notes.ts');
+    const elsewhere = { solutions: [place('mine')], hidden: [place('secrets.ts')] };
+    expect(() => publish('typescript', [], elsewhere)).toThrow(/notes.ts has the code of/);
+  },
+);
 
 test('a file that lab.ts imports may be a shared stub, but no other file of the solution', () => {
   const { read, write, publish } = example();
