@@ -2,19 +2,21 @@ import { readFileSync } from 'node:fs';
 import { afterAll, expect } from 'vitest';
 import { packagePath } from '../src/base/package-path.ts';
 import { TestRunner } from '../src/execution/test-runner.ts';
+import type { Variation } from '../src/harness/variation.ts';
 import { entryOf } from '../src/scenarios/own-lab/record.ts';
 import { scenarioTest } from '../src/scenarios/with-scenarios.ts';
 import { TypeScriptSubmission } from '../src/submission/typescript/typescript-submission.ts';
+import type { FieldKinds } from '../src/testkit/lab-test/user-scenario.ts';
 import { compile } from './user-scenarios.ts';
 
 /** Small labs with one specification each: `locks`, `bag`, `bank` and `gossip`. */
 export const FOLDER = packagePath('tests', 'fixtures', 'specified-labs');
 
-type Edit = readonly [find: string, replace: string];
+type Edit<Find = string> = readonly [find: Find, replace: string];
 
-export function labText(lab: string, [find, replace]: Edit = ['', '']): string {
+export function labText(lab: string, [find, replace]: Edit<string | RegExp> = ['', '']): string {
   const text = readFileSync(`${FOLDER}/${lab}.ts`, 'utf8');
-  expect(text).toContain(find);
+  expect(text).toMatch(find);
   return text.replace(find, replace);
 }
 
@@ -22,22 +24,29 @@ export interface Play {
   /** An added test. By default, a test with the body is played. */
   name?: string;
   body?: string;
+  options?: string;
+  variation?: Variation;
   /** Of the lab. */
-  change?: Edit;
+  change?: Edit<string | RegExp>;
   /** Of the solution, by default in the lab's module. */
   bug?: readonly [...Edit, file?: string];
   seed?: number;
+  /** What a survey of the solution would find. */
+  fieldKinds?: FieldKinds;
 }
 
 /** The test of a play, with the lab's entry and the patches of its bug. */
-export async function prepare(labName: string, { name = 'mine', body = '', change, bug }: Play) {
+export async function prepare(
+  labName: string,
+  { name = 'mine', body = '', options = '{}', change, bug, fieldKinds }: Play,
+) {
   const imports = "import { ok, deepEqual } from 'node:assert/strict';";
-  const own = `${imports}lab.test('main/mine', async (cluster) => {\n${body}\n});`;
+  const own = `${imports}lab.test('main/mine', ${options}, async (cluster) => {\n${body}\n});`;
   const { script, scenarios, lab, message } = await compile(labText(labName, change) + own);
   expect(message).toBeUndefined();
   const declared = scenarios.find((each) => each.name === `${labName}/main/${name}`);
   return {
-    test: scenarioTest({ ...declared, script: { ...script, isSolved: true }, lab, points: 1 }),
+    test: scenarioTest({ ...declared, script: { ...script, isSolved: true, fieldKinds }, lab, points: 1 }),
     entry: entryOf(lab),
     patches: bug ? [{ file: bug[2] ?? `${labName}.ts`, find: bug[0], replace: bug[1] }] : [],
   };
@@ -55,6 +64,10 @@ export function specifiedLabs() {
       const limits = { memoryMb: 512, stepCpuMs: 3000, cpuS: 120 };
       runners.set(key, new TestRunner({ submission, limits, consoleFd: undefined }));
     }
-    return (await runners.get(key).grade({ test, seed: play.seed ?? 1 })).run;
+    return (
+      await runners
+        .get(key)
+        .grade({ test, seed: play.seed ?? 1, variation: play.variation })
+    ).run;
   };
 }

@@ -7,8 +7,3 @@ export function inAscii(json: string): string {
   if (!BEYOND_ASCII.test(json)) return json;
   return json.replace(ALL_BEYOND_ASCII, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }
-
-/** Undoes such escapes, so that the text is what `JSON.stringify` writes for the value. */
-export function fromAscii(json: string): string {
-  return json.includes('\\u') ? JSON.stringify(JSON.parse(json)) : json;
-}

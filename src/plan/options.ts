@@ -32,6 +32,8 @@ export interface ScenarioOrigins {
   reportsBroken?: 'in-summary' | 'as-warning';
   /** True if the code's own scenarios have to pass only where they are named. */
   isOwnOptional?: boolean;
+  /** Present if the command tests one submission, in this folder or the config's; false if it runs no test. */
+  tested?: { folder: string | undefined } | false;
 }
 
 /** The options that decide which code runs, as commander delivers them. */

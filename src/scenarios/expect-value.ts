@@ -1,5 +1,6 @@
 import { inspect } from 'node:util';
 import { suggest } from '../base/suggest.ts';
+import { writable } from './exact-json.ts';
 import { Mistake, ONE_LINE, under } from './mistake.ts';
 import { ScenarioPromise } from './realms/bridge.ts';
 
@@ -33,6 +34,7 @@ export function expectFields<Options>(given: Options, fields: Fields<Options>): 
 /** A value from a lab's realm as JSON. `JSON.stringify` would lose a Map without a word. @throws Mistake */
 export function jsonOf(value: unknown, what: string): string {
   const plain = (_: string, each: unknown): unknown => {
+    if (typeof each === 'bigint') return writable(each);
     const isNode = Object.getOwnPropertyDescriptor(each ?? {}, 'isRunning')?.get !== undefined;
     const isPlain = Array.isArray(each) || (each?.constructor === Object && !isNode);
     expectValue(isPlain || !(each instanceof Object), `only JSON in ${what}`, each);

@@ -1,5 +1,7 @@
 /** The data that passes between a scenario's realm and the simulator, as JSON. Each side numbers its own objects. */
 
+import type { FieldKinds, ValueKind } from '../testkit/lab-test/user-scenario.ts';
+
 /** The name of every script in stack traces. */
 export const SCRIPT_NAME = 'labs-scenario';
 /** The function that a compiled script calls in each turn of a loop. */
@@ -10,6 +12,8 @@ export const DISCARD = '__labsDiscard';
 export const CONDITION = '__labsCondition';
 /** The function to which a compiled script passes a variable and its name, before it looks inside that variable. */
 export const USE = '__labsUse';
+/** The function to which it passes the result of each `typeof`. It returns that result. */
+export const TYPE = '__labsType';
 /** The function that it calls after an `await` whose result it does not use. */
 export const UNUSED = '__labsUnused';
 
@@ -21,8 +25,21 @@ export interface Returned {
   result: string;
 }
 
-/** A part of a result that is null or missing. Its `path` is empty for the whole result, and else like `.views[0]`. */
-export type AbsentValue = Returned & { path: string; isNull: boolean };
+/**
+ * A part of a result that is null or missing, or else has the kind `found`, which the lab does not allow. Its `path` is empty for
+ * the whole result, and else like `.views[0]`.
+ */
+export type BadValue = Returned & { path: string; found: ValueKind; name: string };
+
+export const isAbsent = (kind: ValueKind): boolean => kind === 'missing' || kind === 'null';
+
+/** The first value of some kind that the script has read from a field. */
+export type FieldRead = BadValue & { line: number | undefined };
+
+/** The key of {@link FieldKinds} for a result: `server.state`. */
+export function sourceOfValue({ node, method }: Pick<Returned, 'node' | 'method'>): string {
+  return `${node.replace(/ \d+$/, '')}.${method}`;
+}
 
 type Primitive = string | number | boolean | null;
 
@@ -51,13 +68,14 @@ export type OurValue =
 export type TheirValue =
   | Primitive
   | { kind: 'undefined' }
+  | { kind: 'bigint'; digits: string }
   | { kind: 'returned' | 'function'; id: number }
   | { kind: 'promise'; id: number; call: number | undefined }
   | { kind: 'opaque'; id: number; text: string }
   | { kind: 'array'; id: number; items: TheirValue[] }
   | { kind: 'object'; id: number; fields: [key: string, value: TheirValue][] };
 
-export type Operation = 'load' | 'play' | 'ask' | 'evaluate' | 'check' | 'doubt' | 'watch' | 'settle';
+export type Operation = 'load' | 'play' | 'ask' | 'evaluate' | 'check' | 'doubt' | 'watch' | 'settle' | 'reads';
 
 /** An operation of the prelude, or the answer to a {@link VerbRequest}. */
 export interface ToScenario {
@@ -84,7 +102,7 @@ export interface Complaint {
   expected?: string;
   actual?: string;
   /** Present if the script has thrown because of a student's value. */
-  absent?: AbsentValue | undefined;
+  badValue?: BadValue | undefined;
 }
 
 /** The functions that the prelude gets with `load`. A scenario that is only listed has no run, and so no `random`. */
@@ -95,6 +113,10 @@ export interface Services {
   /** The source's line for each line of the script, or 0. */
   sourceLines: readonly number[];
   random: (() => number) | undefined;
+  /** The fields whose reads are noted, as the JSON of {@link FieldKinds}; or true for all. */
+  watchedFields: string | true;
+  /** True if the nodes' integers may be too large for a number. */
+  hasLargeIntegers: boolean;
   /** Undefined if nobody reads the log. */
   log: ((level: string, text: string) => void) | undefined;
 }

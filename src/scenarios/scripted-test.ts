@@ -6,7 +6,7 @@ import type { UserScenario } from '../testkit/lab-test/user-scenario.ts';
 export function scriptedTest(
   kind: ScriptedTest['kind'],
   scenario: UserScenario,
-  ofLab: Pick<ScriptedTest, 'entry' | 'property'>,
+  ofLab: Pick<ScriptedTest, 'entry' | 'property' | 'alsoAbout'>,
 ): ScriptedTest {
   const { name, options, points = 0 } = scenario;
   return {

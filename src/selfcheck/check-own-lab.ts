@@ -7,6 +7,7 @@ import type { LoadedConfig } from '../config/load-config.ts';
 import { type PlanRequest, withSeeds } from '../execution/plan.ts';
 import { runPlan } from '../execution/run-plan.ts';
 import type { ScheduleRules } from '../execution/schedule/rules.ts';
+import type { Variation } from '../harness/variation.ts';
 import type { Language } from '../sdk/lab.ts';
 import { LabModule } from '../submission/go/own-lab/lab-module.ts';
 import type { LoadedSubmission } from '../submission/loaded-submission.ts';
@@ -17,6 +18,7 @@ import type { LabEntry } from '../testkit/lab-test/lab-entry.ts';
 import type { LabTest } from '../testkit/lab-test/lab-test.ts';
 import { VERDICTS, type Verdict, verdictOn } from '../verdict/points.ts';
 import type { FinishedRun } from '../verdict/run-result.ts';
+import { checkShortcuts, type PlaySolution, type ShortcutReport, SURVEY_SEED } from './check-shortcuts.ts';
 import type { OwnBug } from './read-lab-bugs.ts';
 
 /** A lecturer's lab in one of its languages. */
@@ -27,6 +29,8 @@ export interface CheckedLab {
   folder: string;
   tests: readonly LabTest[];
   bugs: readonly OwnBug[];
+  /** The ids of the students who take a shortcut. */
+  shortcuts: readonly string[];
 }
 
 export interface CheckOptions {
@@ -47,18 +51,23 @@ export interface Check {
   problems: string[];
   /** Of the solution: the tests in which the checker may give up on a wrong result. */
   nearLimit?: string[];
+  /** Of a student who does not do the lab. Only the lab's author knows what that student should earn, so the check passes. */
+  shortcut?: ShortcutReport;
 }
 
 interface Play {
   /** As the progress names it. */
   id: string;
   seeds?: PlanRequest['seeds'];
+  seed?: number;
   patches?: SourcePatch[];
   rules?: ScheduleRules;
-  rehearsesChecker?: boolean;
+  /** Of the first seed, and of all. */
+  first?: Variation;
+  variation?: Variation;
 }
 
-/** Tries a lab's solution and stubs unless `isOnlyBugs`, and then its bugs. Runs are judged as in grading. */
+/** Tries a lab's solution and stubs unless `isOnlyBugs`, and then its bugs and shortcuts. Runs are judged as in grading. */
 export async function* checkOwnLab(lab: CheckedLab, options: CheckOptions, isOnlyBugs: boolean): AsyncGenerator<Check> {
   const { config, jobs, solutionSeeds } = options;
   const { course, limits } = config;
@@ -68,9 +77,10 @@ export async function* checkOwnLab(lab: CheckedLab, options: CheckOptions, isOnl
     const submission = await (code === 'stubs' && entries.some(({ companions }) => companions)
       ? loadStubsAboveSolution(lab, entries)
       : load(join(lab.folder, code), lab.language, entries, patches));
-    const plannedRuns = withSeeds(tests, { course, seed: 1, seeds }).map((each) =>
-      how.rehearsesChecker && each.seed === 1 ? { ...each, variation: { rehearsesChecker: true } } : each,
-    );
+    const plannedRuns = withSeeds(tests, { course, seed: how.seed ?? 1, seeds }).map((each) => ({
+      ...each,
+      variation: { ...how.variation, ...(each.seed === 1 && how.first) },
+    }));
     let done = 0;
     const onRun = (): void => {
       done++;
@@ -80,14 +90,18 @@ export async function* checkOwnLab(lab: CheckedLab, options: CheckOptions, isOnl
   }
 
   if (!isOnlyBugs && solutionSeeds > 0) {
-    const runs = await play('solution', lab.tests, { id: 'solution', seeds: solutionSeeds, rehearsesChecker: true });
+    const runs = await play('solution', lab.tests, {
+      id: 'solution',
+      seeds: solutionSeeds,
+      first: { rehearsesChecker: true },
+    });
     const problems = firstOfEachTest(runs, ['failed', 'undecided']).map(describeRun);
     const summary = `passes ${lab.tests.length - problems.length} of ${lab.tests.length} tests, in ${runs.length} runs`;
     const costly = runs.filter(({ run }) => run.isCheckerNearLimit).map(({ plannedRun }) => plannedRun.test.id);
     yield { id: 'solution', isOk: problems.length === 0, summary, problems, nearLimit: [...new Set(costly)] };
   }
+  const graded = lab.tests.filter(({ points }) => points > 0);
   if (!isOnlyBugs) {
-    const graded = lab.tests.filter(({ points }) => points > 0);
     const runs = await play('stubs', graded, { id: 'stubs', rules: { endsAtLimits: true } });
     const statusesOf = (test: LabTest) =>
       runs.flatMap(({ plannedRun, run }) => (plannedRun.test === test ? run.status : []));
@@ -106,6 +120,18 @@ export async function* checkOwnLab(lab: CheckedLab, options: CheckOptions, isOnl
     const summary = caught ? `fails ${caught.plannedRun.test.id}` : `is not caught by ${test ?? 'any test'}: ${title}`;
     const problems = caught ? [] : firstOfEachTest(runs, ['undecided']).map(describeRun);
     yield { id, isOk: caught !== undefined, summary, problems };
+  }
+  if (lab.shortcuts.length === 0) return;
+  const playSolution: PlaySolution = (id, variation) =>
+    play('solution', graded, {
+      id,
+      variation,
+      rules: { endsAtLimits: true },
+      ...(variation.surveys && { seeds: 1, seed: SURVEY_SEED }),
+    });
+  for await (const shortcut of checkShortcuts(graded, playSolution, lab.shortcuts)) {
+    const { id, title, earned, points } = shortcut;
+    yield { id, isOk: true, summary: `earns ${earned} of ${points} points if ${title}`, problems: [], shortcut };
   }
 }
 

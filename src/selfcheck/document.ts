@@ -1,3 +1,4 @@
+import type { ShortcutReport } from './check-shortcuts.ts';
 import type { BugEntry } from './selfcheck.ts';
 
 /** The output of `labs selfcheck --reporter json`. */
@@ -7,6 +8,8 @@ export interface SelfcheckDocument {
   plantedBugs: readonly BugEntry[];
   /** Tests that caught none of the planted bugs. Such a test is suspect, or made for a bug that is not planted. */
   idleTests: readonly string[];
+  /** What students would earn who do not do a lab, part by part. */
+  shortcuts?: readonly (ShortcutReport & { part: string })[];
   summary: {
     caught: number;
     total: number;

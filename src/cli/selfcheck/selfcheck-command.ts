@@ -5,7 +5,10 @@ import type { SelfcheckCommandOptions } from './options.ts';
 export function selfcheckCommand(): Command {
   return new Command('selfcheck')
     .description('check that the tests catch planted bugs and pass correct code')
-    .argument('[what...]', 'planted bugs (R21) or parts (raft/log), or bugs of your own labs; default: all')
+    .argument(
+      '[what...]',
+      'planted bugs (R21), parts (raft/log), bugs of your own labs, or `shortcuts` for students who skip the work; default: all',
+    )
     .option('--course <year>', 'year of the labs (default: 2022)')
     .option(
       '--seeds <k>',

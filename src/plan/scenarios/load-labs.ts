@@ -1,4 +1,4 @@
-import { existsSync, lstatSync, readdirSync } from 'node:fs';
+import { existsSync, lstatSync, readdirSync, statSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { realPath, shownPath } from '../../base/paths.ts';
@@ -14,7 +14,8 @@ import { hides, homeOf, refuseImports } from './add-scenarios.ts';
 import { foundationsOf } from './foundations-of.ts';
 import { loadScenarioFiles } from './load-files.ts';
 import { confinementOf, liesIn, liesInAny } from './origins.ts';
-import { readSolvedMark, solvedDigests } from './solved-mark.ts';
+import { readSolvedMark, solvedScripts } from './solved-mark.ts';
+import { surveySolutions } from './survey-solutions.ts';
 
 /** The entries of a lab's folder that neither students nor autograders get. */
 export const STAFF_ONLY = ['solution', 'bugs.json', 'go/solution', 'go/bugs.json'];
@@ -56,7 +57,7 @@ export function loadLabs(
     const [first] = files;
     const codeFolders = languagesOf(first?.lab ?? {}).map((language) => folderFor(labFolder, language));
     const solutionFolders = codeFolders.flatMap((folder) => solutionIn(folder) ?? []);
-    const solved = [...readSolvedMark(labFolder), ...solvedDigests(config.savedFiles)];
+    const solved = [...readSolvedMark(labFolder), ...solvedScripts(config.savedFiles)];
     const stubs = codeFolders.flatMap((folder) => stubsIn(join(folder, 'stubs')));
     const lab = first?.lab && {
       ...first.lab,
@@ -64,7 +65,7 @@ export function loadLabs(
       stubs: Object.fromEntries(stubs.map(({ way, digest }) => [way, digest])),
     };
     if (lab) earlier.push(lab);
-    return files.map((file) => {
+    const loaded = files.map((file) => {
       if (lab === undefined || !file.inputs.includes(realPath(main)))
         throw refusal('bad-lab', `${shownPath(file.path)} does not ${lab ? 'import ./lab.ts' : 'call defineLab()'}`);
       refuseImports(file, [...origins.submissions, ...(isOwn ? [] : (origins.own ?? []))]);
@@ -80,11 +81,45 @@ export function loadLabs(
           ...((file !== first || hides(config, config.hidden, file.path, each.name)) && { isHidden: true as const }),
         }));
       const inputs = [...file.inputs, ...stubs.map(({ path }) => path)];
-      const isSolved = config.hasSolution || solutionFolders.length > 0 || solved.includes(file.script.digest);
-      const script = { ...file.script, ...(isSolved && { isSolved }) };
-      return { ...file, script, lab, scenarios, inputs, isOwn, labFolder: realPath(labFolder), solutionFolders };
+      return { ...file, lab, scenarios, inputs, isOwn, labFolder: realPath(labFolder), solutionFolders };
+    });
+    const solutions = config.solution === undefined ? solutionFolders : [config.solution];
+    const isSandboxed = origins.own !== undefined;
+    // A solution that has come with the code under test is not trusted.
+    const runnable = isOwn && isSandboxed ? [] : solutions.filter(isFolder);
+    const surveyed = needsSurvey(runnable, origins, config)
+      ? surveySolutions({
+          files: loaded,
+          sources: sourcesOf(labFolder, files),
+          solutions: runnable,
+          limits: config.limits,
+          isSandboxed,
+        })
+      : undefined;
+    return loaded.map((file, at) => {
+      const known = solved.find(({ digest }) => digest === file.script.digest);
+      const isSolved = solutions.length > 0 || known !== undefined;
+      const fieldKinds = (surveyed?.isComplete ? undefined : known?.fieldKinds) ?? surveyed?.kinds[at];
+      return { ...file, script: { ...file.script, ...(isSolved && { isSolved }), ...(fieldKinds && { fieldKinds }) } };
     });
   });
+}
+
+/** A solution has the fields that it shows, so its author does not wait for a survey after each edit. */
+function needsSurvey(solutions: readonly string[], { tested }: ScenarioOrigins, config: LabsConfig): boolean {
+  const code = tested && (tested.folder ?? config.submissionFolder);
+  return solutions.length > 0 && code !== false && !(code && liesInAny(solutions, code));
+}
+
+/** The bundler skips a file of which only types are imported, so those beside `lab.ts` count, too. */
+function sourcesOf(labFolder: string, files: readonly LoadedScenarios[]): string[] {
+  const beside = readdirSync(labFolder).map((name) => join(realPath(labFolder), name));
+  const all = new Set([...beside, ...files.flatMap(({ inputs }) => inputs)]);
+  return [...all].filter((path) => /\.[cm]?[jt]s$/.test(path) && lstatSync(path).isFile()).sort();
+}
+
+function isFolder(path: string): boolean {
+  return statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
 }
 
 function solutionIn(labFolder: string): string | undefined {

@@ -8,6 +8,11 @@ import type { Confinement } from './run-steps.ts';
 
 /** Follows from the command line alone, and never from a config or another file that a submission could have brought. */
 export function originsFor(options: CodeOptions & { base?: string }, command?: PlanCommand): ScenarioOrigins {
+  const folder = options.submission && resolve(options.cwd ?? '', options.submission);
+  return { ...trustFor(options, command), tested: command !== 'list' && { folder } };
+}
+
+function trustFor(options: CodeOptions & { base?: string }, command: PlanCommand | undefined): ScenarioOrigins {
   const { submission, config, findCode, host, base } = options;
   const code = resolve(submission ?? '');
   const top = topOfCode(code);

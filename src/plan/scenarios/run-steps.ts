@@ -45,6 +45,7 @@ const script = z.object({
   lines: z.array(line.nullable()),
   digest: z.string().regex(/^[\da-f]{8}$/),
   keyLines: z.record(z.string(), z.number()).exactOptional(),
+  measuringLines: z.array(z.number()).exactOptional(),
 });
 const bundled = z.union([problem, z.object({ script, inputs: z.array(z.string()) })]);
 const declared = z.object({ name: z.string(), options: z.custom<ScenarioOptions>(), line: z.number().optional() });

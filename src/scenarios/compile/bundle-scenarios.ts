@@ -8,6 +8,7 @@ import { quoteLine } from '../../testkit/lab-test/root-cause.ts';
 import type { ScenarioLine, ScenarioScript } from '../../testkit/lab-test/user-scenario.ts';
 import { instrument } from './instrument.ts';
 import { keyLinesIn } from './key-lines.ts';
+import { measuringLinesIn } from './measuring-lines.ts';
 
 /** The paths of its lines are relative to the file's folder. */
 export interface BundledFile {
@@ -95,7 +96,12 @@ async function bundle(path: string, plugins: Plugin[]): Promise<BundledFile> {
   const digest = createHash('sha256').update(sources).digest('hex').slice(0, 8);
   const keyLines = keyLinesIn(code);
   return {
-    script: { code: instrument(code), lines, digest, ...(keyLines && { keyLines }) },
+    script: {
+      code: instrument(code),
+      lines,
+      digest,
+      ...(keyLines && { keyLines, measuringLines: measuringLinesIn(code) }),
+    },
     inputs: Object.keys(metafile.inputs).map((input) => resolve(dirname(path), input)),
   };
 }

@@ -1,17 +1,17 @@
 import { type AnyNode, type Identifier, parse } from 'acorn';
-import { CONDITION, COUNT_TURN, DISCARD, UNUSED, USE } from '../protocol.ts';
+import { CONDITION, COUNT_TURN, DISCARD, TYPE, UNUSED, USE } from '../protocol.ts';
 
 type Wrapping = [inner: AnyNode, before: string, after: string];
 
 /**
  * Makes loops count their turns, async functions count their calls, calls report results that are unused or serve as conditions,
- * and expressions report the variable that they look inside. All code stays on its line.
+ * and expressions report the variable that they look inside, or the type that they find. All code stays on its line.
  */
 export function instrument(code: string): string {
   const insertions: [offset: number, text: string][] = [];
   const visit = (value: unknown, parent?: AnyNode): void => {
     if (typeof value !== 'object' || value === null) return;
-    const wrappings = [countedTurn, discardedResult, unusedAwait, testedResult, usedVariable]
+    const wrappings = [countedTurn, discardedResult, unusedAwait, testedResult, askedType, usedVariable]
       .map((wrap) => wrap(value as AnyNode, parent))
       .filter((each) => each !== undefined);
     for (const [inner, before] of wrappings) insertions.push([inner.start, before]);
@@ -40,6 +40,10 @@ function discardedResult(node: AnyNode): Wrapping | undefined {
   if (method === 'forEach' && args[0] && args.length === 1)
     return [args[0], `((each) => (...args) => ${DISCARD}(each(...args)))(`, ')'];
   return [node.expression, `${DISCARD}(`, ')'];
+}
+
+function askedType(node: AnyNode): Wrapping | undefined {
+  return node.type === 'UnaryExpression' && node.operator === 'typeof' ? [node, `${TYPE}(`, ')'] : undefined;
 }
 
 function unusedAwait(node: AnyNode): Wrapping | undefined {

@@ -7,7 +7,7 @@ import { Driver } from '../play/driver.ts';
 import type { OpenRealm } from '../protocol.ts';
 import { randomVerbs } from '../verbs/simulation-verbs.ts';
 import { OwnCluster } from './cluster.ts';
-import { LabCode } from './lab-code.ts';
+import { refusalsOf } from './refusals.ts';
 import { setupAround } from './setup.ts';
 import { Workload } from './workload.ts';
 
@@ -31,7 +31,7 @@ export class AddedRun extends Workload {
 
   constructor(world: World, { scenario, lab, faults, openRealm }: AddedTest) {
     const driver = new Driver(world, scenario);
-    const cluster = new OwnCluster(world, lab, new LabCode(driver));
+    const cluster = new OwnCluster(driver, lab);
     super(cluster, driver.strict('random', randomVerbs(world)));
     this.mortal = (faults.crash ?? []).flatMap((kind) => cluster.kinds.get(kind) ?? []);
     this.#driver = driver;
@@ -67,6 +67,7 @@ export class AddedRun extends Workload {
   async end(): Promise<void> {
     const driver = this.#driver;
     await this.checkFinally(() => (this.#verbs ??= driver.strict('the cluster', setupAround(driver, this).verbs)));
-    await this.cluster.expectStatesShown();
+    await this.conclude({ end() {}, restart: (servers) => this.cluster.restart(...servers), mortal: this.mortal });
+    if (driver.world.variation.surveys) this.cluster.survey.refusals = refusalsOf(this.cluster, driver.script);
   }
 }

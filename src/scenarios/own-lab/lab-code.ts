@@ -3,13 +3,15 @@ import type { Rule } from '../../contract/contract.ts';
 import type { Random } from '../../sdk/lab.ts';
 import { goingOn } from '../../testkit/lab-test/checks.ts';
 import type { Evidence } from '../../testkit/lab-test/failure.ts';
-import { lineOfKey } from '../../testkit/lab-test/user-scenario.ts';
+import { type DeclaredLab, lineOfKey } from '../../testkit/lab-test/user-scenario.ts';
+import { parseExactly } from '../exact-json.ts';
 import { expectValue, jsonOf } from '../expect-value.ts';
 import { Mistake } from '../mistake.ts';
 import type { Driver } from '../play/driver.ts';
-import { absentValue, brokenBy, quoting } from '../play/verdicts.ts';
+import { brokenBy, quoting } from '../play/verdicts.ts';
 import type { Complaint, Returned } from '../protocol.ts';
 import { checkedComplaint } from '../realms/load-script.ts';
+import { CompleteValues } from './complete-values.ts';
 import { type Definition, expectOperation } from './definition.ts';
 import { expectForeseen, type MappedCall, mappedCall } from './model/mapped-call.ts';
 import { OnlyAppends } from './model/only-appends.ts';
@@ -23,13 +25,6 @@ const PAUSE_MAX_MS = 10_000;
 /** Takes the result of its last operation, and gives the next one, a pause in ms, or undefined at its end. */
 export type Sequence = (returned?: Returned, seen?: readonly Evidence[]) => Input | number | undefined;
 
-export interface Invariant {
-  id: string;
-  rule: Rule;
-  /** The rule that a state breaks if the invariant cannot read it. */
-  valuesRule: Rule;
-}
-
 /** A function of a lab's definition. */
 interface LabFunction {
   keys: readonly string[];
@@ -40,6 +35,7 @@ interface LabFunction {
 
 /** Calls the functions of a lab's definition in its realm. If one of them has a mistake, the run ends without a verdict. */
 export class LabCode {
+  readonly values: CompleteValues;
   readonly #driver: Driver;
   readonly #outcomes = new Map<string, readonly Outcome[]>();
   readonly #mapped = new Map<string, MappedCall>();
@@ -47,6 +43,7 @@ export class LabCode {
 
   constructor(driver: Driver) {
     this.#driver = driver;
+    this.values = new CompleteValues(driver);
   }
 
   /** The checker tries the same step in many orders, and each question to the realm is costly. */
@@ -98,32 +95,33 @@ export class LabCode {
   /**
    * @param states by kind; null for a node that has none.
    * @param step the one that has changed a state.
-   * @throws PropertyViolated unless the broken rule is only a warning.
+   * @returns undefined if the invariant holds. Otherwise a function that ends the run, unless the broken rule is only a warning.
    */
   checkInvariant(
-    { id, rule, valuesRule }: Invariant,
+    id: string,
     states: ReadonlyMap<string, (Returned | null)[]>,
     step: Evidence,
-  ): void {
+  ): (() => void) | undefined {
     const driver = this.#driver;
     const lists = [...states].map(([kind, all]) => [kind, driver.fromStudent({ kind: 'states', all })]);
     const given = driver.strict('the argument of an invariant', Object.fromEntries(lists));
-    const onFailure = ({ message, expected = '', actual = '', absent }: Complaint): void =>
+    const invariant = { keys: ['rules', id, 'invariant'], code: this.#definition.rules?.[id]?.invariant };
+    const answer = this.#evaluate(invariant, [given]);
+    if (Array.isArray(answer) && typeof answer[0] !== 'boolean') return undefined;
+    const onFailure = ({ message, expected = '', actual = '', badValue }: Complaint): void =>
       goingOn(driver.world, () => {
-        if (absent) throw absentValue(valuesRule, absent, [step]);
+        if (badValue) throw this.values.blame(badValue, [step]);
         const words = { message: quoting('an invariant', message), expected, actual };
-        throw brokenBy(rule, words, [step]);
+        throw brokenBy(ruleOf(this.#lab, id), words, [step]);
       });
-    const read = (result: unknown): void => {
-      if (typeof result === 'boolean')
-        throw new Mistake(`the invariant of '${id}' returns ${result}`, 'check with assert.ok(), and return nothing');
+    const read = (result: unknown): never => {
+      throw new Mistake(`the invariant of '${id}' returns ${result}`, 'check with assert.ok(), and return nothing');
     };
-    this.#read(
-      { keys: ['rules', id, 'invariant'], code: this.#definition.rules?.[id]?.invariant },
-      [given],
-      read,
-      onFailure,
-    );
+    return () => this.#interpret(invariant, answer, read, onFailure);
+  }
+
+  get #lab(): DeclaredLab {
+    return known(this.#driver.lab?.declared, 'lab that has been loaded');
   }
 
   get #definition(): Definition {
@@ -191,32 +189,44 @@ export class LabCode {
   }
 
   #argumentsOf({ args }: Input): object[] {
-    return (JSON.parse(args) as unknown[]).map((each) => this.#driver.json(JSON.stringify(each)));
+    return (parseExactly(args) as unknown[]).map((each) => this.#driver.json(JSON.stringify(each)));
   }
 
   /** Blames the student for a result that a function of the model cannot read, or that fails an assertion in it. */
   #failing(seen: readonly Evidence[]): (complaint: Complaint) => never {
-    return ({ message, expected = '', actual = '', absent }) => {
-      const lab = known(this.#driver.lab?.declared, 'lab that has been loaded');
-      if (absent) throw absentValue(ruleOf(lab, 'complete-values'), absent, seen);
-      throw brokenBy(ruleOf(lab), { message: quoting('the test’s assertion', message), expected, actual }, seen);
+    return ({ message, expected = '', actual = '', badValue }) => {
+      if (badValue) throw this.values.blame(badValue, seen);
+      throw brokenBy(ruleOf(this.#lab), { message: quoting('the test’s assertion', message), expected, actual }, seen);
     };
   }
 
   #read<Result>(
-    { keys, code, hint }: LabFunction,
+    called: LabFunction,
     args: unknown[],
+    read: (value: unknown) => Result,
+    onFailure?: (complaint: Complaint) => Result,
+  ): Result {
+    return this.#interpret(called, this.#evaluate(called, args), read, onFailure);
+  }
+
+  /** An array with the function's value, or else a complaint. */
+  #evaluate({ code }: LabFunction, args: unknown[]): unknown {
+    return this.#driver.bridge.enter('evaluate', code, ...args);
+  }
+
+  #interpret<Result>(
+    { keys, hint }: LabFunction,
+    answer: unknown,
     read: (value: unknown) => Result,
     onFailure?: (complaint: Complaint) => Result,
   ): Result {
     const driver = this.#driver;
     let line = lineOfKey(driver.script, keys) ?? driver.lab?.line;
     try {
-      const answer = driver.bridge.enter('evaluate', code, ...args);
       if (Array.isArray(answer)) return read(answer[0]);
       const complaint = checkedComplaint(answer as Complaint);
       line = complaint.line ?? line;
-      if (onFailure && (complaint.expected !== undefined || (complaint.absent && driver.script.isSolved)))
+      if (onFailure && (complaint.expected !== undefined || (complaint.badValue && driver.script.isSolved)))
         return onFailure(complaint);
       throw new Mistake(complaint.message || 'it has ended', complaint.hint || hint);
     } catch (error) {
@@ -226,5 +236,5 @@ export class LabCode {
 }
 
 export function inputOf([method, ...args]: readonly [string, ...unknown[]]): Input {
-  return { method, args: JSON.stringify(args) };
+  return { method, args: jsonOf(args, 'an operation') };
 }

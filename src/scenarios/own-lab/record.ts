@@ -21,7 +21,7 @@ const RULES: Record<(typeof OUR_RULES)[number], LabRule<unknown>> = {
     sentence: 'a call that a test waits for returns in time',
     hint: 'a lost request or reply is not retried; a node waits for one that is down',
   },
-  'complete-values': { sentence: 'a result or a state has every field that the lab reads' },
+  'complete-values': { sentence: 'a result or a state has every field that the lab reads, with the right type' },
 };
 
 /** The number of seeds in a part that names none. */
@@ -33,7 +33,13 @@ export function labRecord(lab: DeclaredLab, files: readonly ScenarioFile[] = [])
   const all = files
     .flatMap(({ script, scenarios }) => scenarios.map((each) => ({ ...each, script, lab })))
     .filter(({ points }) => points !== undefined)
-    .map((each) => scriptedTest('declared', each, { entry, property: ruleOf(lab, each.options.rule) }));
+    .map((each) =>
+      scriptedTest('declared', each, {
+        entry,
+        property: ruleOf(lab, each.options.budgetRule ?? each.options.rule),
+        alsoAbout: [ruleOf(lab, each.options.rule)],
+      }),
+    );
   const parts = Object.entries(lab.parts).map(([id, { title, seeds = USUAL_SEEDS }]) => ({
     name: `${lab.name}/${id}`,
     title,

@@ -1,36 +1,55 @@
+import { basename } from 'node:path';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { isPaused } from '../../harness/obstacles/majority.ts';
 import type { Network } from '../../sdk/scenario.ts';
+import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import type { DeclaredLab, UserScenario } from '../../testkit/lab-test/user-scenario.ts';
 import { jsonOf } from '../expect-value.ts';
 import { Mistake } from '../mistake.ts';
 import { SCENARIO_MS, type Setup } from '../play/context.ts';
 import type { Call, Driver } from '../play/driver.ts';
-import { absentValue, brokenBy } from '../play/verdicts.ts';
+import { brokenBy } from '../play/verdicts.ts';
 import { nodes as anyNodes, expose } from '../verbs/expose.ts';
 import { CHECKED_OPERATIONS, oneAtATime } from '../verbs/lab-verbs.ts';
 import { setupOf } from '../verbs/setup.ts';
 import { randomVerbs } from '../verbs/simulation-verbs.ts';
 import { OwnCluster } from './cluster.ts';
-import { LabCode } from './lab-code.ts';
+import { faultsByPart } from './definition.ts';
 import { leaderVerb } from './leader-verb.ts';
 import { ruleOf } from './record.ts';
-import { Workload } from './workload.ts';
+import { type Repairs, Workload } from './workload.ts';
 import { workloadVerbs } from './workload-verbs.ts';
 
 /** The cluster of a test that a lecturer has written. */
-export function ownLabSetup(driver: Driver, lab: DeclaredLab, options: UserScenario['options']): Setup {
-  const cluster = new OwnCluster(driver.world, lab, new LabCode(driver), options);
-  const setup = setupAround(driver, new Workload(cluster, driver.strict('random', randomVerbs(driver.world, 'draws'))));
-  const endFaults = (): void => {
-    driver.world.removeCrashPoints();
-    setup.context.faults.endAll();
-    cluster.resume(...cluster.clerks.filter(isPaused));
+export function ownLabSetup(driver: Driver, lab: DeclaredLab, { name, options }: UserScenario): Setup {
+  const cluster = new OwnCluster(driver, lab, options);
+  const workload = new Workload(cluster, driver.strict('random', randomVerbs(driver.world, 'draws')));
+  const setup = setupAround(driver, workload);
+  const { faults, meters } = setup.context;
+  const { crash = [], recoveryMs } = faultsByPart(lab).get(basename(partOf(name))) ?? {};
+  const repairs: Repairs = {
+    end() {
+      driver.world.removeCrashPoints();
+      faults.canRestart = false;
+      faults.endAll();
+      cluster.resume(...cluster.clerks.filter(isPaused));
+    },
+    restart: (servers) => cluster.restart(...servers),
+    mortal: recoveryMs === undefined ? cluster.servers.filter(({ kind }) => crash.includes(kind)) : [],
   };
+  const budgetRule = ruleOf(lab, options.budgetRule ?? options.rule);
+  // Other assertions of a test that measures say nothing about performance.
+  const isOnlyOfBudget = (): boolean =>
+    options.budgetRule === undefined && budgetRule.kind === 'performance' && (driver.isMeasuring || meters.hasBegun);
+  meters.rule = budgetRule;
+  meters.isBlocked = (clerk) => cluster.isBlocked(clerk);
   return {
     ...setup,
-    after: () => cluster.expectStatesShown(endFaults),
-    blame: (words) => brokenBy(ruleOf(lab, options.rule), words, cluster.lastSeen()),
+    after: () => workload.conclude(repairs),
+    blame(words) {
+      const rule = meters.isJustRead ? budgetRule : ruleOf(lab, isOnlyOfBudget() ? undefined : options.rule);
+      return brokenBy(rule, words, cluster.lastSeen());
+    },
   };
 }
 
@@ -50,7 +69,7 @@ export function setupAround(driver: Driver, workload: Workload): Setup {
   const { handles, waits } = setup.context;
   // Only the lab's author knows which faults correct code has to get past.
   waits.excusesHangs = false;
-  driver.blameValue = (absent) => absentValue(ruleOf(lab, 'complete-values'), absent, cluster.lastSeen());
+  driver.blameValue = (value) => cluster.code.values.blame(value, cluster.lastSeen());
 
   async function perform(call: Call, node: SimNode, args: string): Promise<unknown> {
     const answer = cluster.call(node, { method: call.verb, args });

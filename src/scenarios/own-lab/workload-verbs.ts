@@ -95,8 +95,7 @@ export function workloadVerbs({ context, workload, limitMs, heal, verbs, exclusi
     context.faults.repairServers();
     cluster.resume(...cluster.clerks.filter(isPaused));
     world.removeCrashPoints();
-    if (!world.network.isReliable)
-      cluster.faults.inject({ kind: 'network-mode', isReliable: true, isReorderingReplies: false });
+    cluster.makeReliable();
     cluster.faults.mayOmit = mayOmit;
     await workload.rest();
     await workload.readBack();

@@ -1,5 +1,6 @@
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Random } from '../../sdk/lab.ts';
+import { doubtfulScenario } from '../play/verdicts.ts';
 import type { OwnCluster, Waiting } from './cluster.ts';
 import { inputOf, type Sequence } from './lab-code.ts';
 import { divergedReads } from './model/diverged-reads.ts';
@@ -9,8 +10,22 @@ import { rulesWith } from './specified-rules.ts';
 
 /** The number of drawn operations that take the place of a model's `reads`. */
 const LAST_OPERATIONS = 6;
+/** Code that has owed a result gets so many further draws. With the pauses, they last as long as any call may take. */
+const LAST_CHANCE = { draws: 200, pauseMs: 150 } as const;
+const REREAD_MS = 500;
+const FINAL_READ = 'a final read';
+const COMPARISON = 'the final reads of two clerks';
 /** A slow link or a reordered reply holds up a message for so long after the end of its fault. */
 export const UNDER_WAY_MS = 2_200;
+
+/** The ways to end the faults of a test that has ended. */
+export interface Repairs {
+  /** Ends all but the crashes. */
+  end(): void;
+  restart(servers: readonly SimNode[]): void;
+  /** The servers that the lab lets restart. */
+  mortal: readonly SimNode[];
+}
 
 /** Clerks make the operations that the lab's model draws, and in the end its reads. */
 export class Workload {
@@ -65,7 +80,8 @@ export class Workload {
     const { model } = cluster.lab;
     if (model === undefined) return;
     const clerk = cluster.clerk();
-    if (model.reads) for (const read of model.reads) await this.#read(clerk, inputOf(read));
+    cluster.progress.beginCalm();
+    if (model.reads) for (const read of model.reads) await this.#read(clerk, read);
     else await this.soon(this.operate(clerk, LAST_OPERATIONS));
     cluster.expectSpecified();
   }
@@ -87,32 +103,81 @@ export class Workload {
     cluster.expectSpecified();
   }
 
+  /** Gives the code a last chance to show what the lab's checks have not seen. @throws unless they have all seen something then. */
+  async conclude(repairs: Repairs): Promise<void> {
+    const { cluster } = this;
+    if (cluster.progress.isOwed) {
+      repairs.end();
+      cluster.makeReliable();
+      repairs.restart(repairs.mortal.filter(({ isAlive }) => !isAlive));
+      await this.#drawOwed();
+    }
+    await cluster.invariants.catchUp(repairs);
+    cluster.expectSpecified();
+    if (cluster.world.variation.surveys) cluster.survey.fieldKinds = cluster.code.values.kinds;
+    else cluster.code.values.demand();
+    cluster.demands.expectObserved();
+  }
+
+  async #drawOwed(): Promise<void> {
+    const { cluster } = this;
+    const { progress } = cluster;
+    progress.beginCalm();
+    let clerk = cluster.clerk();
+    for (let draws = 0; draws < LAST_CHANCE.draws && progress.isOwed && !progress.isLost; draws++) {
+      if (this.#running.has(clerk)) clerk = cluster.clerk();
+      await this.soon(this.operate(clerk), { nodes: [clerk] });
+      await cluster.sleep(LAST_CHANCE.pauseMs);
+    }
+    if (!progress.isOwed && cluster.servers.every(({ isAlive }) => isAlive)) await this.readBack();
+  }
+
   /** A clerk may keep to the server with its own number, so there are at least as many clerks as servers of a kind. */
   async #expectConvergence(): Promise<void> {
     const { cluster } = this;
     const { lab, clerks, kinds } = cluster;
     const earlier = cluster.calls;
     while (clerks.length < Math.max(2, ...[...kinds.values()].map(({ length }) => length))) cluster.clerk();
+    cluster.progress.beginCalm();
+    cluster.demands.demand(COMPARISON, () => doubtfulScenario({ kind: 'no-result-shown', what: COMPARISON }));
     for (const read of lab.model?.reads ?? []) {
-      const inputs = clerks.map(() => inputOf(read));
-      await Promise.all(clerks.map((clerk, at) => this.#read(clerk, inputs[at]!)));
+      const inputs = await Promise.all(clerks.map((clerk) => this.#read(clerk, read)));
       cluster.expectSpecified();
-      const reads = cluster.calls.filter(({ input }) => inputs.includes(input));
+      const reads = cluster.calls.filter(({ input, output }) => inputs.includes(input) && output !== undefined);
+      if (reads.length > 1) cluster.demands.observe(COMPARISON);
       const diverged = divergedReads(reads, earlier);
       if (diverged) cluster.fail(ruleOf(lab, 'convergence'), diverged);
     }
   }
 
-  async #read(clerk: SimNode, read: Input): Promise<void> {
-    if (!this.#running.has(clerk))
-      await this.soon(this.occupy(clerk, this.cluster.call(clerk, read)), { nodes: [clerk] });
+  /** Repeats a read while it gives up. @returns the last attempt; undefined if the model keeps the clerk waiting. */
+  async #read(clerk: SimNode, read: readonly [string, ...unknown[]]): Promise<Input | undefined> {
+    const { cluster } = this;
+    const { progress, demands, lab } = cluster;
+    while (!this.#running.has(clerk)) {
+      const input = inputOf(read);
+      await this.soon(this.occupy(clerk, cluster.call(clerk, input)), { nodes: [clerk] });
+      if (!progress.hasGivenUp(input) || lab.model?.mayWait?.includes(input.method)) return input;
+      if (progress.hasHadItsTime(input.method)) {
+        demands.demand(FINAL_READ, progress.gapOf(input.method));
+        demands.expectObserved(FINAL_READ);
+        return input;
+      }
+      await cluster.sleep(REREAD_MS);
+    }
+    return undefined;
+  }
+
+  #callDrawn(clerk: SimNode, input: Input): Promise<string | undefined> {
+    this.cluster.progress.onDraw(input);
+    return this.cluster.call(clerk, input);
   }
 
   async #operate(clerk: SimNode, count: number): Promise<void> {
     const { cluster } = this;
     for (let left = count; left > 0; left--) {
       const drawn = cluster.code.draw(this.#random, `v${++this.#drawn};`);
-      await (typeof drawn === 'function' ? this.#follow(clerk, drawn) : cluster.call(clerk, drawn));
+      await (typeof drawn === 'function' ? this.#follow(clerk, drawn) : this.#callDrawn(clerk, drawn));
     }
   }
 
@@ -126,7 +191,7 @@ export class Workload {
         this.#pausing--;
         step = next();
       } else {
-        const result = await cluster.call(clerk, step);
+        const result = await this.#callDrawn(clerk, step);
         step = result === undefined ? undefined : next({ node: clerk.spec.name, ...step, result }, cluster.lastSeen());
       }
     }

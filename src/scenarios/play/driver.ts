@@ -5,9 +5,10 @@ import type { Words } from '../../testkit/lab-test/observations/kind.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import type { ScenarioLine, ScenarioScript, UserScenario } from '../../testkit/lab-test/user-scenario.ts';
 import { loopGuard, Mistake } from '../mistake.ts';
-import type { AbsentValue, Complaint, FromStudent, OpenRealm } from '../protocol.ts';
+import type { BadValue, Complaint, FromStudent, OpenRealm } from '../protocol.ts';
 import { Bridge, type ScenarioPromise } from '../realms/bridge.ts';
 import { type LoadedScript, loadScript, sourceOf } from '../realms/load-script.ts';
+import { Demands } from './demands.ts';
 import { brokenScenario, failedAssertion, quoting } from './verdicts.ts';
 
 /** The most calls at one instant. Their events stay below the number at which the servers are said to be spinning. */
@@ -26,13 +27,16 @@ export interface Call {
 export class Driver {
   readonly world: World;
   readonly bridge: Bridge;
+  readonly demands: Demands;
+  /** True if the test's function calls `measure()`, by itself or through another function. */
+  isMeasuring = false;
   readonly pending = new Set<Call>();
   /** Present once labs has ended the scenario's faults. It replaces any end that the scenario itself comes to. */
   overruling: { error: Error; line: number | undefined } | undefined;
   /** Present once a script has been loaded that defines a lab. */
   lab: LoadedScript['lab'];
-  /** Makes the failure for a student's null or missing field over which the script has tripped. */
-  blameValue: ((absent: AbsentValue) => Error) | undefined;
+  /** Makes the failure for a student's value over which the script has tripped. */
+  blameValue: ((value: BadValue) => Error) | undefined;
   readonly #scenario: UserScenario;
   readonly #countCall: () => void;
   /** Present while a lab's final check runs. */
@@ -45,6 +49,7 @@ export class Driver {
   constructor(world: World, scenario: UserScenario) {
     this.world = world;
     this.#scenario = scenario;
+    this.demands = new Demands(world);
     this.#countCall = loopGuard(CALLS_MAX, 'calls', () => world.nowMs);
     this.bridge = new Bridge({
       nowMs: () => world.nowMs,
@@ -64,6 +69,7 @@ export class Driver {
     return new Promise((resolve, reject) => {
       this.#reject = reject;
       const declared = this.#load(openRealm).find((each) => each.name === name);
+      this.isMeasuring = this.script.measuringLines?.includes(declared?.line ?? 0) ?? false;
       const finish = (): void => {
         this.#onReturn();
         resolve();
@@ -89,6 +95,10 @@ export class Driver {
         this.world.wakeDriver();
       });
     });
+  }
+
+  get isInFinalCheck(): boolean {
+    return this.#blame !== undefined;
   }
 
   /** The end of a run in which an assertion or a condition has failed. */
@@ -187,15 +197,20 @@ export class Driver {
 
   /** Throws an error of a lab's invariant or model, which may run in a node's step, or after the scenario has ended. */
   abort(error: unknown, line?: number): never {
-    this.#endedAt = sourceOf(this.#scenario.script, line) ?? this.line;
+    this.placeAt(line);
     throw error instanceof Mistake ? brokenScenario(error) : error;
+  }
+
+  /** Names the line of the script at which the run ends. */
+  placeAt(line: number | undefined): void {
+    this.#endedAt = sourceOf(this.#scenario.script, line) ?? this.line;
   }
 
   /** Ends the run, unless it has ended. @param line a line of the script; absent: the current one. */
   end(error: unknown, line?: number): void {
     if (this.#isOver) return;
     this.#isOver = true;
-    this.#endedAt = sourceOf(this.#scenario.script, line) ?? this.line;
+    this.placeAt(line);
     this.#reject(error instanceof Mistake ? brokenScenario(error) : error);
     this.world.wakeDriver();
   }
@@ -208,6 +223,8 @@ export class Driver {
     const { scenarios, lab } = loadScript(bridge, script, {
       complain: (complaint) => this.#onComplaint(complaint),
       random: () => random.float(),
+      watchedFields: world.variation.surveys || JSON.stringify(script.fieldKinds ?? {}),
+      hasLargeIntegers: world.isGo,
       log: world.isLogging
         ? (level, text) => world.log(this.#scenario.lab ? 'test' : 'scenario', level, text)
         : undefined,
@@ -216,9 +233,9 @@ export class Driver {
     return scenarios;
   }
 
-  #onComplaint({ message, hint, line, expected, actual = '', absent }: Complaint): void {
+  #onComplaint({ message, hint, line, expected, actual = '', badValue }: Complaint): void {
     if (this.overruling) this.end(this.overruling.error, this.overruling.line);
-    else if (absent && this.blameValue && this.script.isSolved) this.end(this.blameValue(absent), line);
+    else if (badValue && this.blameValue && this.script.isSolved) this.end(this.blameValue(badValue), line);
     else if (expected === undefined) this.end(new Mistake(message, hint), line);
     else
       this.end(

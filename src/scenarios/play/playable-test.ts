@@ -45,7 +45,7 @@ function offeredSetup(driver: Driver, { name, options }: UserScenario): Setup {
 function prepare(world: World, scenario: UserScenario, openRealm: OpenRealm): PreparedTest {
   const { name, options, lab } = scenario;
   const driver = new Driver(world, scenario);
-  const setup = lab ? ownLabSetup(driver, lab, options) : offeredSetup(driver, scenario);
+  const setup = lab ? ownLabSetup(driver, lab, scenario) : offeredSetup(driver, scenario);
   const { context, verbs, before, after, probe, counts, limitMs = SCENARIO_MS, judge, lag, stats } = setup;
   const counted = () => ({ crashes: context.faults.crashes, ...counts() });
   const { minimum = {} } = options;
@@ -81,6 +81,7 @@ function prepare(world: World, scenario: UserScenario, openRealm: OpenRealm): Pr
         );
       await after?.();
       judge?.();
+      driver.demands.expectObserved();
       requireMinimum(minimumsOf(minimum, counted(), context.cluster.faults));
     },
     async leaveScenario(failure) {

@@ -36,6 +36,12 @@ export class ScenarioFaults {
     return clauses.filter(Boolean).join(', and ') || undefined;
   }
 
+  /** Tells whether some fault may keep a call from returning, and not only delay it. */
+  get areBlocking(): boolean {
+    const isStopped = this.#cluster.world.nodes.some((node) => isPaused(node) || !node.isAlive);
+    return isStopped || this.#smallerSides().length > 0 || this.#filters.active.length > 0;
+  }
+
   describeCrashes(): string | undefined {
     return clause(this.#crashed(), 'down');
   }

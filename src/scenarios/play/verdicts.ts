@@ -6,9 +6,7 @@ import { type Evidence, PropertyViolated } from '../../testkit/lab-test/failure.
 import { isOfLiveness } from '../../testkit/lab-test/hangs.ts';
 import { END_THE_FAULT, Inconclusive, type Reason } from '../../testkit/lab-test/inconclusive.ts';
 import type { Words } from '../../testkit/lab-test/observations/kind.ts';
-import { cut } from '../../testkit/lab-test/observations/queries.ts';
 import { Mistake } from '../mistake.ts';
-import type { AbsentValue } from '../protocol.ts';
 
 export const SCENARIO_WORKS: Property = {
   name: 'the test works',
@@ -43,16 +41,6 @@ export function brokenBy(rule: Rule, words: Words, evidence: readonly Evidence[]
   const isCondition = words.expected === 'true' && words.actual === 'false';
   const values = isCondition && { expected: '', actual: '' };
   return new PropertyViolated(rule, { ...words, ...values, kind: 'assertion', cause: 'assertion', evidence });
-}
-
-/** The lab's code has thrown because of a student's null or missing field. */
-export function absentValue(
-  rule: Rule,
-  { args, result, ...absent }: AbsentValue,
-  evidence: readonly Evidence[],
-): PropertyViolated {
-  const seen = { ...absent, args: cut(args), result: cut(result) };
-  return new PropertyViolated(rule, { kind: 'absent-value', ...seen, cause: 'assertion', evidence });
 }
 
 /**

@@ -8,6 +8,9 @@ const FRAME = new RegExp(`${SCRIPT_NAME}:(\\d+)`, 'g');
 const REPORTED_USE = new RegExp(String.raw`\(${USE}(?:\(\.\.\.\))? , (.*?)\)(?= is not|' as it is)`);
 const SEARCHES = ['every', 'filter', 'find', 'findIndex', 'findLast', 'findLastIndex', 'some'] as const;
 
+const LARGE_INTEGERS =
+  'a node has returned an integer above 2^53, which a test gets as a BigInt: only compare it, or demand smaller integers in the instructions';
+
 /** The promise of a verb. It notices whether the scenario awaits it, and never rejects: a failure ends the run instead. */
 export class Call<Result = unknown> extends Promise<Result> {
   verb = '';
@@ -130,10 +133,20 @@ export class Awaits {
     const line = this.lineOf(thrown);
     if (thrown instanceof Mistake) return { message: thrown.message, hint: thrown.hint, line };
     if (!(thrown instanceof Error)) return { message: `it threw ${showValue(thrown)}`, hint: '', line };
+    const { integers, culprit } = this.studentValues;
     if (!isAssertion(thrown)) {
-      const absent = thrown instanceof TypeError && !this.#misuse ? this.studentValues.culprit : undefined;
-      return { message: `${thrown.name}: ${asWritten(thrown.message)}`, hint: '', line, absent };
+      const message = `${thrown.name}: ${asWritten(thrown.message)}`;
+      const isOfType = thrown instanceof TypeError && !this.#misuse;
+      if (isOfType && integers.isOn && /bigint/i.test(message) && !this.studentValues.fields.mistyped)
+        return { message, hint: LARGE_INTEGERS, line };
+      return { message, hint: '', line, badValue: isOfType ? culprit : undefined };
     }
+    if (integers.isTakenForNumber)
+      return {
+        message: 'an assertion fails, and may have taken a large integer for a number',
+        hint: LARGE_INTEGERS,
+        line,
+      };
     if (this.#misuse) return this.#misuse;
     const [floating] = isOutsideOfBody ? [] : this.#floating;
     if (floating !== undefined) {

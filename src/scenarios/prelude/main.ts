@@ -2,9 +2,10 @@
 
 import { define } from '../../harness/nodes/prelude/define.ts';
 import { Mistake } from '../mistake.ts';
-import { CONDITION, DISCARD, type Operation, type Services, UNUSED, USE } from '../protocol.ts';
+import { CONDITION, DISCARD, type Operation, type Services, TYPE, UNUSED, USE } from '../protocol.ts';
 import { Awaits, type Call } from './awaits.ts';
 import { type Condition, Conditions } from './conditions.ts';
+import { FieldReads } from './field-reads.ts';
 import { installGlobals } from './globals.ts';
 import { Stubs } from './stubs.ts';
 
@@ -14,7 +15,7 @@ export interface Prelude {
   promisePrototype: object;
 }
 
-const { stringify } = JSON;
+const { parse, stringify } = JSON;
 
 const PURE = 'its answer must follow from its arguments; `draw` gets random numbers as its first argument';
 
@@ -40,6 +41,11 @@ export function createPrelude(send: (text: string) => string, script: () => void
     load(services: Services) {
       complain = services.complain;
       awaits.sourceLines = services.sourceLines;
+      const { studentValues } = awaits;
+      const watched = services.watchedFields === true || parse(services.watchedFields);
+      studentValues.fields = new FieldReads(watched, () => awaits.lineOf(new Error()));
+      if (services.hasLargeIntegers) studentValues.integers.install();
+      define(globalThis, TYPE, (type: string) => studentValues.integers.onType(type));
       const defineLab: Services['defineLab'] = (definition) => {
         awaits.isOfLab = true;
         return services.defineLab(definition);
@@ -93,6 +99,7 @@ export function createPrelude(send: (text: string) => string, script: () => void
     watch(promise: Promise<unknown>, listener: (isTruthy: boolean) => void) {
       promise.then((value) => listener(Boolean(value)), onThrown);
     },
+    reads: () => stringify(awaits.studentValues.fields.all),
     settle: (call: Call, result: unknown) => call.settle(result),
   };
 

@@ -39,7 +39,11 @@ export class Stubs {
   encode(value: unknown, outer: readonly unknown[] = []): TheirValue {
     if (value === undefined) return { kind: 'undefined' };
     if (value === null || typeof value === 'string' || typeof value === 'boolean') return value;
-    if (typeof value === 'number' && Number.isFinite(value)) return value;
+    if (typeof value === 'bigint') return { kind: 'bigint', digits: String(value) };
+    if (typeof value === 'number' && Number.isFinite(value)) {
+      this.#awaits.studentValues.integers.onSend(value);
+      return value;
+    }
     const stub = this.#ids.get(value);
     if (value instanceof Promise) return { kind: 'promise', id: this.#own.push(value) - 1, call: stub };
     if (stub !== undefined && typeof value === 'object' && !Array.isArray(value)) return { kind: 'returned', id: stub };
@@ -60,7 +64,9 @@ export class Stubs {
       case 'undefined':
         return undefined;
       case 'json':
-        return value.isOfMessage ? parse(value.text, (_, part) => unchangeable(part)) : parse(value.text);
+        return value.isOfMessage
+          ? parse(value.text, (_, part) => unchangeable(part))
+          : this.#awaits.studentValues.integers.parse(value.text);
       case 'result':
         return this.#awaits.studentValues.result(value.returned);
       case 'states':

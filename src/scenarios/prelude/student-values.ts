@@ -1,8 +1,18 @@
-import type { AbsentValue, Returned } from '../protocol.ts';
+import type { BadValue, Returned } from '../protocol.ts';
+import { FieldReads, kindOf, type NoteRead } from './field-reads.ts';
+import { LargeIntegers } from './large-integers.ts';
 
-const { parse, stringify } = JSON;
+const { stringify } = JSON;
 /** Promises and JSON ask every object for these. */
 const PROBES = ['then', 'toJSON'];
+
+const INDEX = /^\d+$/;
+
+/** A result or a state. */
+interface Whole {
+  returned: Returned;
+  onRead: NoteRead | undefined;
+}
 
 /** The script has got null or undefined. */
 interface AbsentRead {
@@ -10,11 +20,13 @@ interface AbsentRead {
   /** The name of the field; empty for a whole result. */
   key: string;
   /** Absent if no student has caused it: the state of a node that is down is undefined. */
-  of?: AbsentValue;
+  of?: BadValue;
 }
 
 /** Follows what a lab's code reads of results and states, to tell whether it has tripped over one of them, or over itself. */
 export class StudentValues {
+  fields: FieldReads = new FieldReads({}, () => undefined);
+  readonly integers: LargeIntegers = new LargeIntegers();
   /** The latest read of each key, in the order of time. */
   readonly #reads = new Map<string, AbsentRead>();
   /** The value that the script is working with, if that is absent. */
@@ -23,27 +35,34 @@ export class StudentValues {
   #latestMissing: AbsentRead | undefined;
 
   /** The student's value behind a TypeError that has just been thrown. */
-  get culprit(): AbsentValue | undefined {
-    return this.#inHand?.of;
+  get culprit(): BadValue | undefined {
+    return this.fields.mistyped ?? this.#inHand?.of;
   }
 
   result(returned: Returned): unknown {
-    const value: unknown = parse(returned.result);
+    const value = this.integers.parse(returned.result);
+    const onRead = this.fields.of(returned);
+    onRead?.('', value, () => '');
     this.#latestMissing = undefined;
     this.#beforeResult = this.#reads.get('');
     this.#note(value, '', returned, '');
-    return this.#watched(value, returned, '');
+    return this.#watched(value, { returned, onRead }, '', '');
   }
 
   /** @param all null for a node that has no state. */
   states(all: readonly (Returned | null)[]): unknown[] {
     this.#latestMissing = undefined;
     this.#inHand = undefined;
-    const states = all.map((each) => (each ? this.#watched(parse(each.result), each, '') : undefined));
+    const wholes = all.map((returned) => returned && { returned, onRead: this.fields.of(returned) });
+    const states = wholes.map((whole) =>
+      whole ? this.#watched(this.integers.parse(whole.returned.result), whole, '', '') : undefined,
+    );
     return new Proxy(states, {
       get: (target, key) => {
         const value: unknown = Reflect.get(target, key);
-        if (typeof key === 'string' && /^\d+$/.test(key)) this.#note(value, '', all[Number(key)], '');
+        if (typeof key !== 'string' || !INDEX.test(key)) return value;
+        wholes[Number(key)]?.onRead?.('', value, () => '');
+        this.#note(value, '', all[Number(key)], '');
         return value;
       },
     });
@@ -69,23 +88,29 @@ export class StudentValues {
     this.#inHand = named && named.value === value ? named : latest;
   }
 
-  #watched(value: unknown, returned: Returned, path: string): unknown {
+  /** @param name that of the field which has the value. */
+  #watched(value: unknown, whole: Whole, path: string, name: string): unknown {
     if (typeof value !== 'object' || value === null) return value;
     const inner = new Map<string, unknown>();
+    const stored = new Set<string>();
     return new Proxy(value, {
       get: (target, key) => {
         const field: unknown = Reflect.get(target, key);
         if (typeof key === 'symbol' || typeof field === 'function' || PROBES.includes(key)) return field;
+        const isItem = Array.isArray(target) && INDEX.test(key);
+        const own = isItem ? `${name}[]` : key;
+        const place = (): string =>
+          path + (isItem ? `[${key}]` : /^\w+$/.test(key) ? `.${key}` : `[${stringify(key)}]`);
+        if (!stored.has(key) && !(key === 'length' && Array.isArray(target))) whole.onRead?.(own, field, place);
         if (field !== undefined && typeof field !== 'object') return this.#present(field);
-        const place =
-          path + (Array.isArray(target) ? `[${key}]` : /^\w+$/.test(key) ? `.${key}` : `[${stringify(key)}]`);
-        this.#note(field, key, returned, place);
-        if (!inner.has(key)) inner.set(key, this.#watched(field, returned, place));
+        this.#note(field, key, whole.returned, place());
+        if (!inner.has(key)) inner.set(key, this.#watched(field, whole, place(), own));
         return Object.isFrozen(target) ? field : inner.get(key);
       },
       // What the script stores is its own.
       set(target, key, field) {
         inner.set(String(key), field);
+        stored.add(String(key));
         return Reflect.set(target, key, field);
       },
       deleteProperty(target, key) {
@@ -102,7 +127,11 @@ export class StudentValues {
 
   #note(value: unknown, key: string, returned: Returned | null | undefined, path: string): void {
     if (value !== null && value !== undefined) return void this.#present(value);
-    const read = { value, key, ...(returned && { of: { ...returned, path, isNull: value === null } }) };
+    const read = {
+      value,
+      key,
+      ...(returned && { of: { ...returned, path, name: key, found: kindOf(value) } }),
+    };
     this.#inHand = read;
     this.#reads.delete(key);
     this.#reads.set(key, read);

@@ -153,6 +153,7 @@ export class Bridge {
   #decode(value: TheirValue): unknown {
     if (typeof value !== 'object' || value === null) return value;
     if (value.kind === 'undefined') return undefined;
+    if (value.kind === 'bigint') return BigInt(value.digits);
     if (value.kind === 'returned') return this.#sent.get(value.id);
     const copy = this.#copyOf(value);
     this.#references.set(copy, { kind: 'returned', id: Number(value.id) });

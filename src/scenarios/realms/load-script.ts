@@ -4,11 +4,12 @@ import {
   lineOfKey,
   type ScenarioLine,
   type ScenarioScript,
+  VALUE_KINDS,
 } from '../../testkit/lab-test/user-scenario.ts';
 import { type Declaration, declarationOf } from '../declaration.ts';
 import { Mistake } from '../mistake.ts';
 import { addedTests, type Definition, declaredLab } from '../own-lab/definition.ts';
-import type { Complaint, Services } from '../protocol.ts';
+import type { BadValue, Complaint, Services } from '../protocol.ts';
 import type { Bridge } from './bridge.ts';
 
 const TEXT_CHARS_MAX = 2_000;
@@ -24,7 +25,7 @@ export interface LoadedScript {
 export function loadScript(
   bridge: Bridge,
   script: ScenarioScript,
-  { complain, random, log }: Pick<Services, 'complain'> & Partial<Pick<Services, 'random' | 'log'>>,
+  { complain, random, log, ...values }: Pick<Services, 'complain'> & Partial<Services>,
 ): LoadedScript {
   const loaded: LoadedScript = { scenarios: [] };
   let isLoaded = false;
@@ -71,6 +72,8 @@ export function loadScript(
     complain: (complaint) => complain(checkedComplaint(complaint)),
     sourceLines: script.lines.map((each) => each?.line ?? 0),
     random,
+    watchedFields: values.watchedFields ?? '{}',
+    hasLargeIntegers: values.hasLargeIntegers ?? false,
     log: log && ((level, text) => isLoaded && log(textOf(level), textOf(text, Number.POSITIVE_INFINITY))),
   };
   bridge.enter('load', bridge.offer(services, { kind: 'object', noun: 'the services' }));
@@ -86,20 +89,25 @@ export function sourceOf({ lines }: ScenarioScript, line: number = 0): ScenarioL
 }
 
 export function checkedComplaint(complaint: Partial<Complaint> | null): Complaint {
-  const { message, hint, line, expected, actual, absent } = complaint ?? {};
+  const { message, hint, line, expected, actual, badValue } = complaint ?? {};
   return {
     message: textOf(message),
     hint: textOf(hint),
     line: typeof line === 'number' ? line : undefined,
     ...(expected !== undefined && { expected: textOf(expected), actual: textOf(actual) }),
-    absent: absent && {
-      node: textOf(absent.node),
-      method: textOf(absent.method),
-      args: textOf(absent.args),
-      result: textOf(absent.result),
-      path: textOf(absent.path),
-      isNull: absent.isNull === true,
-    },
+    badValue: badValue && checkedValue(badValue),
+  };
+}
+
+export function checkedValue({ node, method, args, result, path, name, found }: BadValue): BadValue {
+  return {
+    node: textOf(node),
+    method: textOf(method),
+    args: textOf(args),
+    result: textOf(result),
+    path: textOf(path),
+    name: textOf(name),
+    found: VALUE_KINDS.find((kind) => kind === found) ?? 'missing',
   };
 }
 

@@ -1,14 +1,17 @@
 import { showNumber } from '../../base/show-number.ts';
-import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import type { World } from '../../harness/world.ts';
 import type { Budget, Measuring, Meter, MeterFilter, ReportOptions } from '../../sdk/scenario.ts';
+import { goingOn, leniencyFor } from '../../testkit/lab-test/checks.ts';
 import type { Measure } from '../../testkit/lab-test/measure.ts';
+import type { Words } from '../../testkit/lab-test/observations/kind.ts';
 import { expectFields, expectValue, type Field, type Fields, FLAG } from '../expect-value.ts';
 import { Mistake } from '../mistake.ts';
 import type { Context } from '../play/context.ts';
 import { FILTER_FIELDS } from '../play/message-filters.ts';
+import type { Stretch } from '../play/meters.ts';
+import { brokenBy, doubtfulScenario } from '../play/verdicts.ts';
 
 const MEASURES_MAX = 20;
+const TIMED_CALL = 'the latency of a call';
 const MEASURE_NAME = /^\P{Cc}{1,60}$/u;
 
 const { kind, from, to } = FILTER_FIELDS;
@@ -30,27 +33,16 @@ const EXCESS: Record<keyof Budget, { message: string; unit: string }> = {
   elapsedMs: { message: 'the measured part of the test has taken too long', unit: 'ms' },
 };
 
-/** The costs since a call of `measure()`. */
-interface Stretch {
-  chooses(kind: 'request' | 'reply', from: SimNode, to: SimNode): boolean;
-  messages: number;
-  bytes: number;
-  savedBytes: number;
-  latenciesMs: number[];
-}
-
 /** @param measures gets those that the test reports. */
 export function measureVerbs(context: Context, measures: Measure[]): Measuring {
   const { driver, handles } = context;
-  let running: Set<Stretch> | undefined;
   return {
     measure: driver.action((filter: MeterFilter = {}) => {
       expectFields(filter, FILTER);
       const [senders, receivers] = [filter.from, filter.to].map((end) => end && handles.nodesOf([end].flat()));
       const chooses: Stretch['chooses'] = (kind, from, to) =>
         (filter.kind ?? kind) === kind && (senders?.includes(from) ?? true) && (receivers?.includes(to) ?? true);
-      running ??= watchCosts(driver.world);
-      return meterOf(context, { chooses, messages: 0, bytes: 0, savedBytes: 0, latenciesMs: [] }, running);
+      return meterOf(context, { chooses, messages: 0, bytes: 0, savedBytes: 0, latenciesMs: [] });
     }),
     report: driver.action((name: string, value: number, options: ReportOptions = {}) => {
       expectValue(typeof name === 'string' && MEASURE_NAME.test(name), 'a name of up to 60 characters', name);
@@ -64,74 +56,66 @@ export function measureVerbs(context: Context, measures: Measure[]): Measuring {
   };
 }
 
-/** Adds the costs of a world to the stretches in the returned set. */
-function watchCosts(world: World): Set<Stretch> {
-  const running = new Set<Stretch>();
-  const onMessage = (body: string, ...message: Parameters<Stretch['chooses']>): void => {
-    for (const stretch of running) {
-      if (!stretch.chooses(...message)) continue;
-      stretch.messages++;
-      stretch.bytes += Buffer.byteLength(body);
-    }
-  };
-  world.observers.add({
-    onSend: ({ from, to, args }) => onMessage(args, 'request', from, to),
-    onReply({ from, to, isDuplicate }, value) {
-      // The network has made the copy, and nobody gets its reply.
-      if (!isDuplicate) onMessage(value, 'reply', to, from);
-    },
-    onPersist({ disk }, _, snapshot) {
-      for (const stretch of running)
-        stretch.savedBytes += disk.stateSizeBytes + (snapshot === undefined ? 0 : disk.snapshotSizeBytes);
-    },
-    onReturn({ spec }, _method, _args, _value, _callId, sinceMs) {
-      if (spec.isClient) for (const { latenciesMs } of running) latenciesMs.push(world.nowMs - sinceMs);
-    },
-  });
-  return running;
-}
-
-function meterOf({ driver }: Context, stretch: Stretch, running: Set<Stretch>): Meter {
-  const { world } = driver;
+function meterOf(context: Context, stretch: Stretch): Meter {
+  const { driver, meters, faults } = context;
+  const { world, demands } = driver;
   const sinceMs = world.nowMs;
-  let untilMs: number | undefined;
-  const elapsedMs = (): number => (untilMs ?? world.nowMs) - sinceMs;
-  running.add(stretch);
+  // The test has left these calls hanging under its faults, and measures something else.
+  const hanging = new Set(faults.areBlocking ? world.pendingCalls.filter((call) => call.sinceMs < sinceMs) : []);
+  const pendingMs = (): number[] =>
+    world.pendingCalls
+      .filter((call) => call.node.spec.isClient && !hanging.has(call) && !meters.isBlocked(call.node))
+      .map((call) => world.nowMs - call.sinceMs);
+  let end: { atMs: number; pendingMs: number[] } | undefined;
+  const read = (): Omit<Meter, 'stop' | 'expectAtMost'> => {
+    meters.onRead();
+    const latenciesMs = [...stretch.latenciesMs, ...(end?.pendingMs ?? pendingMs())];
+    return { ...stretch, latenciesMs, elapsedMs: (end?.atMs ?? world.nowMs) - sinceMs };
+  };
+  meters.start(stretch);
   return driver.strict<Meter>('the result of measure()', {
     get messages() {
-      return stretch.messages;
+      return read().messages;
     },
     get bytes() {
-      return stretch.bytes;
+      return read().bytes;
     },
     get savedBytes() {
-      return stretch.savedBytes;
+      return read().savedBytes;
     },
     get latenciesMs() {
-      return [...stretch.latenciesMs];
+      return read().latenciesMs;
     },
     get elapsedMs() {
-      return elapsedMs();
+      return read().elapsedMs;
     },
     stop: driver.action(() => {
-      running.delete(stretch);
-      untilMs ??= world.nowMs;
+      meters.stop(stretch);
+      end ??= { atMs: world.nowMs, pendingMs: pendingMs() };
     }),
     expectAtMost: driver.action((budget: Budget) => {
       expectFields(budget, BUDGET);
       expectValue(Object.keys(budget).length > 0, 'a budget, such as { messages: 200 }', budget);
-      const latencyMs = stretch.latenciesMs.reduce((longest, ms) => Math.max(longest, ms), 0);
-      const costs = { ...stretch, latencyMs, elapsedMs: elapsedMs() };
+      const { latenciesMs, ...counted } = read();
+      if (budget.latencyMs !== undefined) demands.demand(TIMED_CALL, () => doubtfulScenario({ kind: 'no-call-timed' }));
+      if (budget.latencyMs !== undefined && latenciesMs.length > 0) demands.observe(TIMED_CALL);
+      const costs = { ...counted, latencyMs: latenciesMs.reduce((longest, ms) => Math.max(longest, ms), 0) };
       for (const [key, most] of Object.entries(budget) as [keyof Budget, number][]) {
         if (costs[key] <= most) continue;
         const { message, unit } = EXCESS[key];
         const during = unit === 'ms' ? '' : ` in ${showNumber(costs.elapsedMs / 1000)} s`;
-        throw driver.failedAssertion({
-          message,
-          expected: `at most ${showNumber(most, 3)} ${unit}`,
-          actual: `${showNumber(costs[key], 3)} ${unit}${during}`,
-        });
+        const expected = `at most ${showNumber(most, 3)} ${unit}`;
+        exceed(context, { message, expected, actual: `${showNumber(costs[key], 3)} ${unit}${during}` });
       }
+      meters.onBudgetMet();
     }),
+  });
+}
+
+/** The test goes on if the staff have waived the budget. */
+function exceed({ driver, meters: { rule } }: Context, words: Words): void {
+  const isWaived = rule !== undefined && !driver.isInFinalCheck && leniencyFor(driver.world, rule) === 'waived';
+  goingOn(driver.world, () => {
+    throw isWaived ? brokenBy(rule, words, []) : driver.failedAssertion(words);
   });
 }

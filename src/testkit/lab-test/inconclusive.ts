@@ -98,11 +98,24 @@ const REASONS = {
   /** An assertion that may count on such a filter proves nothing. */
   'unmatched-filter': ({ assertion, warning }: { assertion: Words; warning: Pick<Words, 'message' | 'hint'> }) =>
     ofScenario({ ...assertion, message: `${assertion.message}, but ${warning.message}`, hint: warning.hint }),
-  'states-never-shown': ({ waitedMs }: { waitedMs: number }) =>
+  'no-state-shown': ({ rule }: { rule: string }) =>
     ofScenario({
-      message: 'the invariants cannot be checked, because the nodes never show their states at the same time',
-      actual: `for ${waitedMs / 1000} s after the test, the method State of some node was always waiting`,
-      hint: 'free the lock that State takes before you call a peer or sleep',
+      message: `the test is about the invariant of '${rule}', but no node has shown a state`,
+      hint: 'let a node with the method state() run, and wait for something',
+    }),
+  'no-result-shown': ({ what, down }: { what: string; down?: NodeName | undefined }) =>
+    ofScenario({
+      message: `the lab’s model was not checked, because the test has never seen ${what}`,
+      actual: down === undefined ? '' : `${down} is still down`,
+      hint:
+        down === undefined
+          ? 'let `draw` and `reads` make operations that can return'
+          : 'end the test with finalCheck()',
+    }),
+  'no-call-timed': () =>
+    ofScenario({
+      message: 'the test has a budget for latencyMs, but no clerk has made a call while it measured',
+      hint: 'latencyMs limits the operations of clerks; to limit anything else, use elapsedMs',
     }),
 } satisfies Record<string, (values: never) => ReasonWords>;
 

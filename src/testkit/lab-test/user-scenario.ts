@@ -21,7 +21,20 @@ export interface ScenarioScript {
   isSolved?: true;
   /** The path of a key in the argument of `defineLab()`, such as `nodes.server.count` → its line in the code. */
   keyLines?: Readonly<Record<string, number>>;
+  /** The lines in the code that declare a lab's tests which call `measure()`. */
+  measuringLines?: readonly number[];
+  /** Present once the lab's solution has run these tests: the kinds of value that a field may have. */
+  fieldKinds?: FieldKinds;
 }
+
+export const VALUE_KINDS = ['missing', 'null', 'boolean', 'number', 'string', 'array', 'object'] as const;
+export type ValueKind = (typeof VALUE_KINDS)[number];
+
+/**
+ * A method, such as `server.state` → the name of a field at any depth of its results → kinds. The empty name stands for the whole
+ * result, and `slots[]` for the items of `slots`.
+ */
+export type FieldKinds = Readonly<Record<string, Readonly<Record<string, readonly ValueKind[]>>>>;
 
 /** The line in a script's code of a key of its lab, or else of the nearest key around it. */
 export function lineOfKey({ keyLines = {} }: ScenarioScript, keys: readonly string[]): number | undefined {
@@ -47,6 +60,7 @@ export interface DeclaredLab {
     isPerKey?: boolean;
     onlyAppends?: boolean;
     mayWait?: readonly string[];
+    isUnknown?: unknown;
     level?: string | readonly string[];
     convergesInMs?: number;
     reads?: readonly [string, ...unknown[]][];

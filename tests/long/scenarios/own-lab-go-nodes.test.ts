@@ -13,6 +13,8 @@ const TESTS = {
   'peer-down': "cluster.crash(other); await pass('locked');",
   'never-unlocked': "await pass('never unlocked');",
   'always-locked': "await pass('always locked'); await cluster.sleep(30); await other.pass('always locked');",
+  'copied-under-locks': "await pass('always locked'); await cluster.sleep(30); await other.pass('grabbed');",
+  'never-unlocked-peer-down': "cluster.crash(other); await pass('never unlocked');",
   filtered: `const seen = [];
     cluster.drop({ kind: 'request', where: ({ method, body }) => seen.push([method, body]) < 0 });
     await pass('locked');
@@ -93,8 +95,9 @@ func (n *Node) Take(_, _ *Token) {
 func (n *Node) Pass(how string) { go n.pass(how) }
 
 func (n *Node) pass(how string) {
-	for how == "always locked" {
+	for how == "always locked" || how == "grabbed" {
 		n.mu.Lock()
+		n.hasIt = n.hasIt || how == "grabbed"
 		time.Sleep(100 * time.Millisecond)
 		n.mu.Unlock()
 	}
@@ -124,7 +127,14 @@ describe.skipIf(!hasGo())('nodes in Go', () => {
     ['break an invariant when they free their lock', 'copied', 'failed', 'token.single'],
     ['break it even if they hold the lock until the test ends', 'copied-when-cut-off', 'failed', 'token.single'],
     ['fail if they never free it', 'never-unlocked', 'failed', 'token.every-call-returns'],
-    ['do not pass if one of them always has its lock', 'always-locked', 'inconclusive'],
+    [
+      'fail if they never free it while a peer is down',
+      'never-unlocked-peer-down',
+      'failed',
+      'token.every-call-returns',
+    ],
+    ['may keep an invariant although one of them always has its lock', 'always-locked', 'passed'],
+    ['break it although one of them always has its lock', 'copied-under-locks', 'failed', 'token.single'],
     ['send bodies that filters can read', 'filtered', 'passed'],
   ])('%s', async ([, name, status, rule]) => {
     const runs = reportedRuns(await labs(['test', `ring/${name}`, '--reporter', 'json'], { cwd }));

@@ -97,6 +97,24 @@ describe.skipIf(!HAS_SANDBOX)('a lab’s solution', () => {
     expect(await statusIn('tried')).toBe('failed');
   });
 
+  test('shows the fields that an invariant needs: at the staff’s desk, in the workspace and in grading', async () => {
+    const { cwd, run, markIn } = courseWith({
+      'lab/lab.ts': LAB_TS.replace('(server[0] ?? 0) >= 0', '!server[0]?.isNegative'),
+      'lab/solution/tally.ts': withState('{ isNegative: total < 0 }'),
+      'class/ann/tally.ts': withState('{ negative: true }'),
+    });
+    const ruleIn = async (folder, ...args) =>
+      reportedRuns(await labs(['test', 'adding', '--reporter', 'json', ...args], { cwd: folder }))[0].failure?.rule;
+    await run('init handout --lab lab');
+    writeFiles(cwd, { 'handout/tally.ts': withState('{ negative: true }') });
+    await run(GRADE);
+    expect([await ruleIn(cwd, '--submission', 'class/ann'), await ruleIn(join(cwd, 'handout')), markIn('run')]).toEqual([
+      'tally.complete-values',
+      'tally.complete-values',
+      0,
+    ]);
+  });
+
   test('is tried again on the way to the marks of a mended lab', async () => {
     const { cwd, run, markIn } = courseWith({ 'lab/lab.ts': WRONG_TEST });
     rmSync(join(cwd, 'lab', 'solution'), { recursive: true });

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { fromAscii, inAscii } from '../../../src/base/in-ascii.ts';
+import { inAscii } from '../../../src/base/in-ascii.ts';
+import { fromAscii } from '../../../src/scenarios/exact-json.ts';
 import { expectModel } from '../../../src/scenarios/own-lab/model/expect-model.ts';
 import { HistoryChecker } from '../../../src/scenarios/own-lab/model/history-checker.ts';
 import { OnlyAppends } from '../../../src/scenarios/own-lab/model/only-appends.ts';

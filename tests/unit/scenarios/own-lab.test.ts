@@ -170,6 +170,11 @@ describe('a lab’s own test', () => {
     expect((await play({ body: 'await cluster.sleep(1);', options, change })).status).toBe(status);
   });
 
+  test('has no verdict if it is about an invariant that has seen no state', async () => {
+    const { status, failure } = await play({ options: "{ rule: 'promises-last', counts: { acceptor: 0 } }" });
+    expect([status, failure.message]).toEqual(['inconclusive', expect.stringContaining('no node has shown a state')]);
+  });
+
   test('says which result the model allows', async () => {
     const body = "await cluster.clerk().propose('a', 'x'); await cluster.clerk().propose('a', 'y');";
     const { failure } = await play({ body, bug: ['latest?.accepted ? latest.value : own', 'own'] });

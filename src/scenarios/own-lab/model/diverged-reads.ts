@@ -1,5 +1,6 @@
 import type { FailureDetails } from '../../../testkit/lab-test/failure.ts';
 import { cut } from '../../../testkit/lab-test/observations/queries.ts';
+import { parseExactly } from '../../exact-json.ts';
 import { answerOf, named, SHOWN_MAX } from './expect-model.ts';
 import type { Call } from './history-checker.ts';
 import { canonicalJson } from './key-among.ts';
@@ -13,7 +14,7 @@ import { miscountedItem } from './miscounted-item.ts';
  */
 export function divergedReads(reads: readonly Call[], earlier: readonly Call[]): FailureDetails | undefined {
   const results = reads.flatMap((read) =>
-    read.output === undefined ? [] : { read, json: canonicalJson(JSON.parse(read.output)), output: read.output },
+    read.output === undefined ? [] : { read, json: canonicalJson(parseExactly(read.output)), output: read.output },
   );
   const sizeOf = (json: string): number => (json === 'null' ? 0 : json.length);
   // The shortest result most likely lacks something that the longest one has.

@@ -12,6 +12,7 @@ import { uniqueBy } from '../../../base/group-by.ts';
 import { remembered } from '../../../base/remembered.ts';
 import { countModelStep, searchOrder, shortestIllegalPast } from '../../../checker/check-linearizable.ts';
 import type { DeclaredLab } from '../../../testkit/lab-test/user-scenario.ts';
+import { parseExactly } from '../../exact-json.ts';
 import type { LabCode } from '../lab-code.ts';
 import { isSequence, keyAmong } from './key-among.ts';
 import type { Input, Outcome } from './step.ts';
@@ -68,7 +69,7 @@ export class HistoryChecker {
         const states = this.#outcomesOf(before, input).filter(({ result }) => fits(result, output));
         return states.length > 0 ? accept(setOf(states.map(({ state }) => state))) : reject();
       },
-      partitionKey: ({ args }) => (isPerKey ? JSON.stringify(JSON.parse(args)[0] ?? null) : ''),
+      partitionKey: ({ args }) => (isPerKey ? JSON.stringify((parseExactly(args) as unknown[])[0] ?? null) : ''),
       stateKey: (state) => state,
     };
     this.#merging = {
@@ -259,7 +260,9 @@ function unlessTooMany<Result>(check: () => Result): Result | undefined {
 function fits(result: string | undefined, output: string | undefined): boolean {
   if (result === undefined || output === undefined || result === output) return true;
   // Only the order of an object's keys is free.
-  return result.length === output.length && isDeepStrictEqual(JSON.parse(result), JSON.parse(output));
+  return (
+    result.length === output.length && isDeepStrictEqual(parseExactly(result, BigInt), parseExactly(output, BigInt))
+  );
 }
 
 function hasConcurrency(calls: readonly Call[]): boolean {

@@ -13,12 +13,16 @@ export interface MappedCall {
 
 const FORMS = "{ op: 'read', 'write' or 'append', key, value } or { op: 'begin', 'commit' or 'abort' }";
 
+/** The checkers only compare values, and know no BigInt. */
+const exact = <Value>(value: Value): Value | string => (typeof value === 'bigint' ? String(value) : value);
+
 /** @param where the function that has returned the list. @throws Mistake */
 export function mappedCall(list: unknown, where: string): MappedCall {
   expectValue(Array.isArray(list), `an array from ${where}`, list);
   const mapped: MappedCall = { accesses: [], begins: false, ends: undefined };
   for (const item of list) {
-    const { op, key, value } = Object(item);
+    const { op, key, value: given } = Object(item);
+    const value = Array.isArray(given) ? given.map(exact) : exact(given);
     if (op === 'begin') mapped.begins = true;
     else if (op === 'commit' || op === 'abort') mapped.ends = op;
     else {

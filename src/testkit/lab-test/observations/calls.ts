@@ -163,9 +163,12 @@ const WRONG_RESULT = kind<ReturnedCall & { allowed: readonly string[] }>({
 });
 
 export const CALLS = {
-  'call-waits': kind<NamedCall & { sinceMs: number; nowMs: number; withinMs: number }>({
-    words: ({ node, sinceMs, nowMs, withinMs, ...call }) => ({
-      message: `${node} has been waiting for too long`,
+  'call-waits': kind<NamedCall & { sinceMs: number; nowMs: number; withinMs: number; hidesState?: true }>({
+    words: ({ node, sinceMs, nowMs, withinMs, hidesState, ...call }) => ({
+      message: hidesState
+        ? `${node} no longer shows its state, so the invariants cannot be checked`
+        : `${node} has been waiting for too long`,
+      ...(hidesState && { hint: 'free the lock that State takes before you call a peer or sleep' }),
       expected:
         seconds(nowMs - sinceMs) === seconds(withinMs)
           ? `the call returns within ${seconds(withinMs)}`
@@ -204,26 +207,6 @@ export const CALLS = {
     },
     holdsIn: (seen, run) =>
       returnsOf(seen, run).some(({ result }) => isCut(result) || !RESULT_FORMS[seen.form].fits(JSON.parse(result))),
-  }),
-
-  /** A lab's code has thrown when it read the part of a result at `path`, which is empty for the whole result. */
-  'absent-value': kind<ReturnedCall & { path: string; isNull: boolean }>({
-    words: ({ node, method, result, path, isNull }) => {
-      const field = path.replace(/^\./, '');
-      const part = isNull ? `a result whose ${field} is null` : `a result without ${field}`;
-      return {
-        message: `${method}() of ${node} returned ${path === '' ? showReturned('null') : part}, which the lab cannot read`,
-        expected: path === '' ? 'a result' : `a value for ${field}`,
-        actual: result,
-      };
-    },
-    holdsIn: (seen, run) =>
-      returnsOf(seen, run).length > 0 ||
-      run.record.steps.some(
-        ({ node, observes = [] }) =>
-          run.name(node) === seen.node &&
-          observes.some(({ value }) => isResult(seen.result, run.record.texts[value] ?? '')),
-      ),
   }),
 
   'returned-while-down': kind<NamedCall & { result?: string; down: readonly NodeName[] }>({

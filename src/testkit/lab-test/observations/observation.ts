@@ -17,6 +17,7 @@ import { cut, ROUNDING_MS } from './queries.ts';
 import { REPLICATION } from './replication.ts';
 import { SHARDS } from './shards.ts';
 import { SPECIFICATIONS } from './specifications.ts';
+import { STUDENT_VALUES } from './student-values.ts';
 import { VOTES } from './votes.ts';
 
 /** The closed list of what a check can report. Reports and run folders have these names. */
@@ -32,6 +33,7 @@ export const KINDS = {
   ...ANOMALIES,
   ...KEY_VALUE,
   ...SPECIFICATIONS,
+  ...STUDENT_VALUES,
 
   ...COUNTER,
 

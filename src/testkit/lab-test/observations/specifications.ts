@@ -29,6 +29,27 @@ export const SPECIFICATIONS = {
       (isCut(seen.result) || seen.result !== other.result) &&
       [seen, other].every((read) => returnsOf(read, run).length > 0),
   }),
+
+  /** The call is the last of so many that have given up since the faults ended. */
+  'gives-up': kind<ReturnedCall & { times: number }>({
+    words: (seen) => ({
+      message: `${seen.method}() keeps giving up although the faults have ended, so the model has no result to check`,
+      expected: 'a result that says what has happened',
+      actual: `${showReturn(seen)}, as the last of ${seen.times} attempts`,
+    }),
+    holdsIn: (seen, run) => returnsOf(seen, run).length > 0,
+  }),
+
+  /** The call is the last of so many that have aborted or given up since the faults ended. */
+  'never-commits': kind<ReturnedCall & { use: 'read' | 'write'; times: number }>({
+    words: (seen) => ({
+      message: `no transaction that ${seen.use}s has committed, so the consistency level has nothing to check`,
+      expected: 'a transaction without rivals commits once the faults have ended',
+      actual: `${showReturn(seen)}, as the last of ${seen.times} attempts`,
+      usualCauses: 'a server keeps the locks of a transaction that has ended; a conflict is found where there is none',
+    }),
+    holdsIn: (seen, run) => returnsOf(seen, run).length > 0,
+  }),
 };
 
 /** A single operation is in the checker's reason already. */
