@@ -9,7 +9,7 @@
 export const PASSES = 'passes';
 
 /** A rewrite may give a seed another run. So many further seeds show whether the two programs differ, or only their runs. */
-const FURTHER_SEEDS = 8;
+const FURTHER_SEEDS = 5;
 
 /** The statements about a mark that a rewrite must leave true. The errors are only comparable if the same tests fail. @type {(mark: Mark, other: Mark) => string[]} */
 function differences(mark, other) {

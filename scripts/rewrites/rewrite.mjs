@@ -18,6 +18,8 @@ export function rewrite(folder, { language, entry, names, seed }) {
   const { rewrites, usedBy } = LANGUAGES[language];
   const program = new Program(folder);
   const isUsed = usedBy(program, entry);
+  // The bundler never sees the other files, but Go compiles some of them for the test's own use.
+  if (language === 'typescript') program.own = new Map([...program.own].filter(([path]) => isUsed(path)));
   return Object.entries(rewrites).flatMap(([name, apply]) => {
     if (!names.includes(name)) return [];
     const before = program.changed.length;

@@ -11,6 +11,9 @@ import { Workshop } from './workshop.mjs';
  * @typedef {(trial: Trial, result: import('./workshop.mjs').TrialResult) => void} OnTrial
  */
 
+/** Most tests take a second or less. A bug that keeps a test busy up to its budget would take the time of a hundred other trials. */
+const PATIENCE_MS = 30_000;
+
 /**
  * Plays fresh trials. Both languages get the same time. Within each, so do correct and buggy code, and then the labs.
  *
@@ -18,7 +21,8 @@ import { Workshop } from './workshop.mjs';
  * @param {{ home: string, jobs: number, rewrites?: string[], isOver: () => boolean, onTrial: OnTrial }} options
  */
 export async function soakRewrites(subjects, { home, jobs, rewrites, isOver, onTrial }) {
-  const labOf = ({ target: { part, plan } }) => (plan.tests[0].test.entry.standalone ? 'standalone' : part);
+  const labOf = ({ target: { part, plan } }) =>
+    plan.tests[0].test.entry.standalone ? 'standalone' : part.split('/')[0];
   const turns = new FairTurns(subjects, [
     ({ target }) => target.design.language,
     ({ bug }) => bug === undefined,
@@ -28,7 +32,7 @@ export async function soakRewrites(subjects, { home, jobs, rewrites, isOver, onT
 
   async function work() {
     const folder = mkdtempSync(join(home, 'trials-'));
-    const workshop = new Workshop(folder, workers);
+    const workshop = new Workshop(folder, workers, PATIENCE_MS);
     while (!isOver()) {
       const subject = turns.next();
       const [trial, startMs] = [drawTrial(subject, randomInt(1e9), rewrites), performance.now()];

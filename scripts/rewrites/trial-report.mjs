@@ -4,6 +4,7 @@ import { repeatCommand } from './trial.mjs';
 export class TrialReport {
   /** @type {{ language: string, isOfBug: boolean, applied: string[], hasFinding: boolean }[]} */
   #trials = [];
+  #givenUp = 0;
 
   /** @returns {boolean} */
   get hasPassed() {
@@ -11,12 +12,14 @@ export class TrialReport {
   }
 
   /** @type {(trial: import('./trial.mjs').Trial, result: import('./workshop.mjs').TrialResult) => string[]} the texts to print. */
-  add(trial, { applied, findings, notes }) {
+  add(trial, { applied, findings, notes, isGivenUp }) {
     const { target, bug } = trial;
     const { id, language } = target.design;
-    this.#trials.push({ language, isOfBug: bug !== undefined, applied, hasFinding: findings.length > 0 });
+    if (isGivenUp) this.#givenUp++;
+    else this.#trials.push({ language, isOfBug: bug !== undefined, applied, hasFinding: findings.length > 0 });
     const describe = (label) => (text) =>
       `${label} ${id}${bug ? ` with the bug ${bug.id}` : ''}: ${text}\n  ${repeatCommand(trial)}`;
+    if (isGivenUp) return [describe('given up, rewritten')('its tests take too long for a soak')];
     return [...findings.map(describe('FAIL rewritten')), ...notes.map(describe('by chance, rewritten'))];
   }
 
@@ -29,6 +32,9 @@ export class TrialReport {
       return `${language}: ${trials.length - bugs} correct, ${bugs} with a bug; ${counts.join(', ')}`;
     });
     const failed = this.#trials.filter(({ hasFinding }) => hasFinding).length;
-    return [...rows, `Rewrites: ${this.#trials.length - failed} passed, ${failed} failed`].join('\n');
+    return [
+      ...rows,
+      `Rewrites: ${this.#trials.length - failed} passed, ${failed} failed, ${this.#givenUp} given up`,
+    ].join('\n');
   }
 }

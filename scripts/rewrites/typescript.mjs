@@ -1,5 +1,6 @@
 // Rewrites that keep the meaning of a solution in TypeScript.
 import { posix } from 'node:path';
+import { withFoundations } from '../../dist/testkit/lab-test/lab-entry.js';
 import { drawFileNaming, drawNaming, opaqueName, renameIdentifiers } from './names.mjs';
 import { above, below, field, insert, replace } from './program.mjs';
 
@@ -174,10 +175,10 @@ function newerSyntax(program, random) {
  *
  * @type {(program: import('./program.mjs').Program, entry: import('../../src/testkit/lab-test/lab-entry.ts').LabEntry) => (path: string) => boolean}
  */
-function usedBy(program, { name, standalone }) {
-  if (standalone) return isForMaelstrom;
+function usedBy(program, entry) {
+  if (entry.standalone) return isForMaelstrom;
   const imports = program.collect((root, path) => importsIn(root).map((source) => [path, targetOf(path, source)]));
-  const used = new Set([`${name}.ts`]);
+  const used = new Set(withFoundations(entry).map((name) => `${name}.ts`));
   for (const path of used) for (const [from, to] of imports) if (from === path) used.add(to);
   return (path) => used.has(path);
 }

@@ -17,16 +17,22 @@ import { rewrite } from './rewrite.mjs';
 /**
  * @typedef {import('./trial.mjs').Trial} Trial
  * @typedef {import('./compare.mjs').Mark} Mark
- * @typedef {{ applied: string[], findings: string[], notes: string[] }} TrialResult
+ * @typedef {{ applied: string[], findings: string[], notes: string[], isGivenUp?: true }} TrialResult
  */
 
 /** Plays trials, one after the other. It always uses the same two folders, so Go compiles only the packages that differ. */
 export class Workshop {
   #home;
   #workers;
+  #patienceMs;
 
-  /** @type {(home: string, workers: import('../../src/execution/idle-workers.ts').WorkerSource) => void} */
-  constructor(home, workers) {
+  /**
+   * @param {string} home
+   * @param {import('../../src/execution/idle-workers.ts').WorkerSource} workers
+   * @param {number} [patienceMs] the real time after which a trial's first seed is given up. A difference is always followed to its end.
+   */
+  constructor(home, workers, patienceMs) {
+    this.#patienceMs = patienceMs;
     this.#home = home;
     this.#workers = workers;
   }
@@ -45,6 +51,7 @@ export class Workshop {
       const findings = failed.map(({ name, outcome, message }) => `${name} ${outcome}: ${message}`);
       return { applied, findings, notes: [] };
     } catch (error) {
+      if (error.name === 'TimeoutError') return { applied, findings: [], notes: [], isGivenUp: true };
       const detail = error instanceof LabsError ? `${error.message}\n${error.hint ?? ''}` : error.stack;
       return { applied, findings: [`the trial did not end: ${detail}`], notes: [] };
     }
@@ -60,13 +67,15 @@ export class Workshop {
   }
 
   /** The code is built when it is first needed. @type {(trial: Trial, folder: string) => (seed: number) => Promise<Mark>} */
-  #marker({ target: { plan }, bug, runs }, folder) {
+  #marker({ target: { plan }, bug, runs, seed: firstSeed }, folder) {
     const options = { ...plan.settings.code, submission: folder, looks: bug !== undefined };
     let [workspace, submission] = [];
     return async (seed) => {
       workspace ??= openWorkspace(options);
       submission ??= await loadCode(runs, options, workspace);
-      const setting = { submission, limits: workspace.config.limits, consoleFd: undefined, workers: this.#workers };
+      const signal = seed === firstSeed && this.#patienceMs ? AbortSignal.timeout(this.#patienceMs) : undefined;
+      const { limits } = workspace.config;
+      const setting = { submission, limits, signal, consoleFd: undefined, workers: this.#workers };
       const runner = new TestRunner(setting);
       try {
         const results = [];

@@ -46,7 +46,7 @@ test('the soak reports a planted false alarm, and its command replays the failur
 test('the command ends with a count of its runs and of its rewrites', () => {
   const { status, stdout, stderr } = shell('node scripts/soak.mjs 2A --design labs -t search -j 1 --minutes 0.02');
   expect(stdout, stderr).toMatch(/^raft\/election: labs ([1-9]\d*)\nRuns: \1 passed, 0 failed, 0 without a verdict\n/);
-  expect(stdout).toMatch(/\ntypescript: \d+ correct, .*\nRewrites: [1-9]\d* passed, 0 failed\n$/);
+  expect(stdout).toMatch(/\ntypescript: \d+ correct, .*\nRewrites: [1-9]\d* passed, 0 failed, 0 given up\n$/);
   expect(status).toBe(0);
 });
 
