@@ -42,7 +42,12 @@ export class Workshop {
     const { target, bug, seed, runs, rewrites } = trial;
     const [original, rewritten] = ['original', 'rewritten'].map((name) => this.#copy(trial, name));
     const { language, mayBreak = [] } = target.design;
-    const applied = rewrite(rewritten, { language, entry: runs[0].test.entry, names: rewrites, seed });
+    const applied = rewrite(rewritten, {
+      language,
+      entries: runs.map(({ test }) => test.entry),
+      names: rewrites,
+      seed,
+    });
     const versions = { original: this.#marker(trial, original), rewritten: this.#marker(trial, rewritten) };
     try {
       if (bug !== undefined) return { applied, ...(await compare(versions, seed)) };

@@ -28,6 +28,8 @@ const IN_TYPESCRIPT: Row[] = [
   ['labs', 'raft/persistence', 4, 'R02'],
   ['labs', 'kvraft/service', 5],
   ['labs', 'kvsrv', 6],
+  // Its tests need the server and the lock, which share a file.
+  ['labs', 'kvsrv', 750_091_187],
   ['labs', 'shardctrler', 7],
 ];
 
