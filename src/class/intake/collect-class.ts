@@ -7,12 +7,13 @@ import { NUMBERED_GROUP } from '../people/classroom50.ts';
 import { type Extensions, withExtensions } from '../people/extensions.ts';
 import { joinRosters, type Member } from '../people/join-rosters.ts';
 import { isTestStudent } from '../people/keys.ts';
-import { ownersInName } from '../people/owners-in-name.ts';
+import { ownersInName, resembling } from '../people/owners-in-name.ts';
 import { Register } from '../people/register.ts';
 import type { Roster } from '../people/roster.ts';
 import type { LatePolicy } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
 import { ownerTest } from './clone-names.ts';
+import { chosenUploads, type DroppedUpload, joinDropped, withoutInherited } from './dropped-uploads.ts';
 import { findOwners, hasPath, matchOf, newOwners, type Owner } from './find-owners.ts';
 import { findSubmissions } from './find-submissions.ts';
 import { type FoundSubmission, isArchiveOf } from './found-submission.ts';
@@ -30,6 +31,8 @@ export interface CollectOptions extends TakeOptions {
   before: readonly ClassEntry[];
   /** Those of `before` whose time also holds for code that has changed. */
   keepingTime?: readonly ClassEntry[];
+  /** Those of earlier starts, and those that are forgotten today. */
+  dropped?: readonly DroppedUpload[];
   policy: LatePolicy | null;
   /** Number of submissions that are read at the same time; absent: 1. */
   jobs?: number;
@@ -39,12 +42,15 @@ export interface CollectOptions extends TakeOptions {
 export interface CollectedClass {
   /** In the order of their ids. */
   entries: ClassEntry[];
+  /** For the next start. */
+  dropped: DroppedUpload[];
   /** Warnings for the person who grades, also about everything that was passed over. */
   warnings: string[];
 }
 
 /** Students read this on their pages, so only the warning names the files and the other people. */
 const UNCLEAR = 'it is unclear which submission is this student’s';
+const PERHAPS_IGNORED = 'a file that is neither a folder nor an archive may be this student’s';
 
 /**
  * Finds out who handed in what, and keeps a copy of it. The class only grows: students, code, times and extensions of
@@ -122,14 +128,15 @@ export async function collectClass(options: CollectOptions, take = takeFiles): P
       const timed = withTime(entry, { earlier, source, stated: statedFor(owner), keepsTime, policy: options.policy });
       entries.push(withPlatformDeadline(timed, owner));
     }
-    if (entries.every(({ isMissing, isListed }) => isMissing || (hasRoster && !isListed))) {
+    const dropped = joinDropped(options.dropped ?? [], chosenUploads(entries, owners));
+    entries = markStrays(withoutInherited(entries, { owners, dropped }, warn), { owners, dropped }, warn);
+    if (entries.every(({ isMissing, isStray }) => isMissing || isStray)) {
       const unlisted = entries.filter(({ isListed }) => !isListed);
       throw noneFound(people[0]?.id ?? '', unlisted);
     }
-    entries = markStrays(entries, owners, warn);
     entries = withExtensions(entries, options.extensions, warn);
     entries.sort((a, b) => (a.id < b.id ? -1 : 1));
-    return { entries, warnings: [...warnings, ...timeWarnings(entries, options.policy)] };
+    return { entries, dropped, warnings: [...warnings, ...timeWarnings(entries, options.policy)] };
   } finally {
     rmSync(scratch, { recursive: true, force: true });
   }
@@ -226,17 +233,21 @@ function entryOf(owner: Owner, files: TakenFiles | undefined): ClassEntry {
 
 /** A file such as `ann.pdf` may be all that a student has handed in. */
 function unusableFiles(files: readonly string[], owners: readonly Owner[]): Map<Owner, HandIn> {
-  const register = new Register(owners.filter(({ isListed }) => isListed));
-  return new Map(
-    files.flatMap((file) =>
-      (ownersInName(basename(file).replace(/(\.[a-z]\w*)+$/i, ''), register)?.people ?? [])
-        .filter(({ sources, isUnclear, earlier }) => sources.length === 0 && !isUnclear && !earlier?.digest)
-        .map((owner) => [
-          owner,
-          { question: `only ${basename(file)} was found, which is neither a folder nor an archive` },
-        ]),
-    ),
-  );
+  const listed = owners.filter(({ isListed }) => isListed);
+  const register = new Register(listed);
+  const isAbsent = ({ sources, isUnclear, earlier }: Owner) => sources.length === 0 && !isUnclear && !earlier?.digest;
+  const handIns = new Map<Owner, HandIn>();
+  for (const file of files.map((each) => basename(each))) {
+    const id = file.replace(/(\.tar)?\.[a-z]\w*$/i, '');
+    const named = ownersInName(id, register)?.people;
+    for (const owner of (named ?? resembling({ id, student: {} }, listed)).filter(isAbsent)) {
+      // The student reads the question, so it names no file that may be a classmate's.
+      if (named) handIns.set(owner, { question: `only ${file} was found, which is neither a folder nor an archive` });
+      else if (!handIns.has(owner) && owner.student.excused !== 'yes')
+        handIns.set(owner, { question: PERHAPS_IGNORED });
+    }
+  }
+  return handIns;
 }
 
 function noneFound(id: string, found: readonly ClassEntry[]): LabsError {

@@ -135,7 +135,7 @@ function isSame(upload: Person, { id, student }: Person): boolean {
 }
 
 /** The person after whom a file or folder is named. */
-function nameAt(path: string): Person {
+export function nameAt(path: string): Person {
   const file = basename(path);
   return platformName(file) ?? { id: (nameOfWork(file) ?? file).normalize('NFC'), student: {} };
 }

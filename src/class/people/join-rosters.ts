@@ -9,7 +9,7 @@ import type { Roster, RosterEntry } from './roster.ts';
 export interface Member extends RosterEntry {
   /** True if a roster has the student, today or earlier. */
   isListed: boolean;
-  /** True if a roster says that the student is in the class, and does not just correct something. */
+  /** True if the student is known to be in the class. See `ClassEntry`. */
   isEnrolled?: boolean;
   earlier?: ClassEntry;
 }
@@ -28,15 +28,15 @@ export function joinRosters(
   warn: (warning: string) => void,
 ): Member[] {
   const members: Member[] = [];
-  for (const [place, { file, entries }] of rosters.entries()) {
+  for (const [place, { file, entries, onlyCorrects }] of rosters.entries()) {
     const pairs = paired(entries, members, file);
     for (const [entry, member] of pairs) {
       if (member === undefined) {
-        members.push({ ...entry, isListed: true, isEnrolled: enrols(entry) });
+        members.push({ ...entry, isListed: true, isEnrolled: !onlyCorrects });
         continue;
       }
       member.student = { ...member.student, ...entry.student };
-      member.isEnrolled ||= enrols(entry);
+      member.isEnrolled ||= !onlyCorrects;
       if (entry.path !== undefined) member.path = entry.path ?? member.path ?? null;
       member.time = entry.time ?? (entry.platformTime ? undefined : member.time);
       member.platformTime = entry.platformTime || (member.platformTime ?? entry.platformTime);
@@ -46,13 +46,15 @@ export function joinRosters(
     const added = pairs.flatMap(([{ id }, member]) => (member === undefined ? [id] : []));
     if (place > 0 && added.length > 0) warn(`only ${file} has these students: ${listNames(added, TOLD_MAX)}`);
   }
+  const hasListed = before.some(({ isListed }) => isListed);
+  const hasOthers = before.some(({ isListed }) => !isListed);
   for (const [earlier, member] of paired(before, members, 'the run')) {
-    // A run that does not say so has had a list of the class if that has left no other student.
-    const { id, student, isListed, isEnrolled = before.every((each) => each.isListed) } = earlier;
+    // A run that does not say so has had a list of the class if that has left no other student. Otherwise it has accepted the others.
+    const { id, student, isListed, isEnrolled = isListed ? !hasOthers : hasListed } = earlier;
     if (member === undefined) members.push({ id, student, path: undefined, isListed, isEnrolled, earlier });
     else {
       Object.assign(member, { id: isListed ? id : member.id, student: { ...student, ...member.student }, earlier });
-      member.isEnrolled ||= isEnrolled;
+      member.isEnrolled ||= isListed && isEnrolled;
     }
   }
   const ids = new Map<string, Member>();
@@ -65,11 +67,6 @@ export function joinRosters(
     ids.set(member.id, member);
   }
   return members;
-}
-
-/** A row without a name that gives a time, a path, a group or an excuse may stand in a table of a few students. */
-function enrols({ student: { name, group, excused }, time, path, platformTime }: RosterEntry): boolean {
-  return name !== undefined || platformTime !== undefined || !(time || path || group || excused);
 }
 
 function paired<P extends Person>(

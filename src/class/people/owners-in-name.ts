@@ -7,6 +7,8 @@ import type { Register } from './register.ts';
 
 const WORD = /[\p{L}\p{M}\p{N}]+/gu;
 const WORDS_MAX = 20;
+/** The greatest likeness of two names. */
+const SAME_WORD = 3;
 /** A shorter number may be that of a lab, a version or a year. */
 const NO_ID = /^[^\p{L}]{0,4}$/u;
 /** Words that are nobody's name. */
@@ -62,19 +64,28 @@ function namedBy<P extends Person>(text: string, register: Register<P>): Named<P
 
 /** Those whose id, name or group resembles the name of an upload. This only suggests, and never decides. */
 export function resembling<P extends Person>(upload: Person, people: readonly P[]): P[] {
-  const name = `${upload.id} ${upload.student.name ?? ''}`;
-  const words = [lettersOf(upload.id), ...(name.match(WORD) ?? []).slice(0, WORDS_MAX).map(lettersOf)];
-  const likenessOf = ({ id, student }: Person): number => {
-    const keys = [id, student.group, student.name, ...KEY_KINDS.map((kind) => student[kind]?.split('@')[0])];
-    const likenesses = [...keys.map((key = '') => lettersOf(key)), ...wordsOf(student.name ?? '')].map((key) => {
-      if (key.length < 2) return 0;
-      if (words.includes(key)) return 3;
-      if (lettersOf(name).includes(key)) return 2;
-      return words.some((word) => leven(word, key) <= Math.floor(key.length / 3)) ? 1 : 0;
-    });
-    return Math.max(...likenesses);
-  };
-  const likenesses = people.map(likenessOf);
+  const likenesses = people.map((person) => likenessOf(upload, person));
   const best = Math.max(1, ...likenesses);
   return people.filter((_, place) => likenesses[place] === best);
+}
+
+/** The uploads that may be a student's. A vague likeness that several share means nothing: ids in a series are all alike. */
+export function likeliestUploads<P extends Person>(student: Person, uploads: readonly P[]): P[] {
+  const likenesses = uploads.map((upload) => likenessOf(upload, student));
+  const best = Math.max(1, ...likenesses);
+  const alike = uploads.filter((_, place) => likenesses[place] === best);
+  return best === SAME_WORD || alike.length === 1 ? alike : [];
+}
+
+function likenessOf(upload: Person, { id, student }: Person): number {
+  const name = `${upload.id} ${upload.student.name ?? ''}`;
+  const words = [lettersOf(upload.id), ...(name.match(WORD) ?? []).slice(0, WORDS_MAX).map(lettersOf)];
+  const keys = [id, student.group, student.name, ...KEY_KINDS.map((kind) => student[kind]?.split('@')[0])];
+  const likenesses = [...keys.map((key = '') => lettersOf(key)), ...wordsOf(student.name ?? '')].map((key) => {
+    if (key.length < 2) return 0;
+    if (words.includes(key)) return SAME_WORD;
+    if (lettersOf(name).includes(key)) return 2;
+    return words.some((word) => leven(word, key) <= Math.floor(key.length / 3)) ? 1 : 0;
+  });
+  return Math.max(...likenesses);
 }

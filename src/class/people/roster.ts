@@ -31,9 +31,13 @@ export interface RosterEntry extends Person {
 export interface Roster {
   file: string;
   entries: RosterEntry[];
+  /** True for a table of the staff with times, paths, groups or excuses. It need not have the whole class. */
+  onlyCorrects: boolean;
   /** Lines that say how the file was read. */
   notes: string[];
 }
+
+const CORRECTING_COLUMNS = ['submitted_at', 'path', 'group', 'excused'] as const;
 
 /**
  * Reads a roster: the export of a platform, or any table with a column that says who is meant.
@@ -64,7 +68,8 @@ export function readRoster(file: string, policy: TimeContext['policy'], term?: T
       platformDeadline: deadlines.get(row),
     };
   });
-  return { file, entries, notes: table.describe([...PERSON_COLUMNS, 'submitted_at']) };
+  const onlyCorrects = table.kind === 'table' && CORRECTING_COLUMNS.some((name) => table.column(name) >= 0);
+  return { file, entries, onlyCorrects, notes: table.describe([...PERSON_COLUMNS, 'submitted_at']) };
 }
 
 function attemptsIn(table: Table, rows: readonly Row[]): Attempt[] | undefined {

@@ -1,5 +1,6 @@
 import type { GradedClass } from '../../class/grades/mark-changes.ts';
 import type { CollectOptions } from '../../class/intake/collect-class.ts';
+import type { DroppedUpload } from '../../class/intake/dropped-uploads.ts';
 import type { StaffFiles } from '../../class/intake/staff-files.ts';
 import type { Adjustments } from '../../class/people/adjustments.ts';
 import type { ClassResults } from '../../class/record/class-results.ts';
@@ -44,7 +45,10 @@ export interface Remarks {
   warnings: string[];
 }
 
-export type Intake = Pick<CollectOptions, 'paths' | 'rosters' | 'extensions' | 'before' | 'keepingTime' | 'sandbox'>;
+export type Intake = Pick<
+  CollectOptions,
+  'paths' | 'rosters' | 'extensions' | 'before' | 'keepingTime' | 'dropped' | 'sandbox'
+>;
 
 /** Submissions and tables that are added to a run. */
 export interface Submissions {
@@ -81,6 +85,8 @@ export interface ClassToGrade {
   spec: GradeSpec;
   /** With their real names. */
   entries: readonly ClassEntry[];
+  /** Absent for a class that is copied from another run. */
+  dropped?: readonly DroppedUpload[];
   /** Those of their code. */
   languages: readonly Submission['language'][];
   /** The staff's files, with which the solution is tried. */

@@ -52,7 +52,7 @@ export function planGrade(paths: readonly string[], target: Target, options: Gra
   const continued = saved && continuedSpec(spec, settings, hasCode);
   // This refuses other settings, and another shard.
   if (continued !== undefined) RunFolder.prepare(target.path, continued.spec, { shard });
-  const intake = { paths, rosters, extensions, sandbox, ...keptStudents(before, options) };
+  const intake = { paths, rosters, extensions, sandbox, ...keptStudents(saved, before, options) };
 
   const rulesFor: Submissions['rulesFor'] = (course) => {
     const today = continued ?? gradeSpecFor([course, undefined], settings);

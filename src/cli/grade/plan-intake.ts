@@ -11,6 +11,7 @@ import { type Roster, readRoster } from '../../class/people/roster.ts';
 import type { ClassResults } from '../../class/record/class-results.ts';
 import type { LatePolicy } from '../../class/record/grade-spec.ts';
 import type { ClassEntry } from '../../class/record/journal-record.ts';
+import { readDropped } from '../../class/run/dropped-file.ts';
 import { classIn, resultsIn } from '../../class/run/graded-class.ts';
 import type { RunFolder } from '../../class/run/run-folder.ts';
 import { assignmentsOf } from '../../config/assignments.ts';
@@ -54,27 +55,39 @@ export function storedClassIn(saved: RunFolder | undefined): StoredClass {
   return { stored, before, wasAnonymous };
 }
 
-/** The students who stay in the run, and those of them who keep their time. */
+/** The students who stay in the run, those of them who keep their time, and the uploads that stay out of it. */
 export function keptStudents(
+  saved: RunFolder | undefined,
   before: GradedClass | undefined,
   { forget, keepTime }: GradeOptions,
-): Pick<Intake, 'before' | 'keepingTime'> {
+): Pick<Intake, 'before' | 'keepingTime' | 'dropped'> {
   const earlier = before ? withJudgedResults(before.entries, before.document) : [];
-  const forgotten = studentsCalled(forget, earlier, before);
+  const dropped = saved ? readDropped(saved) : [];
+  const gone = dropped.flatMap(({ id, reason }) => (reason === 'forgotten' ? id : []));
+  const forgotten = studentsCalled(forget, earlier, before, gone);
   return {
     before: earlier.filter((entry) => !forgotten.includes(entry)),
+    dropped: [...dropped, ...forgotten.map(({ id, digest }) => ({ id, digest, reason: 'forgotten' as const }))],
     keepingTime: studentsCalled(keepTime, earlier, before),
   };
 }
 
-/** The students whom an option names, by a pseudonym or by any of their keys. */
+/**
+ * The students whom an option names, by a pseudonym or by any of their keys.
+ *
+ * @param gone ids that the run may lack, because the same command has been given before.
+ */
 function studentsCalled(
   names: string | undefined,
   entries: readonly ClassEntry[],
   graded: GradedClass | undefined,
+  gone: readonly string[] = [],
 ): ClassEntry[] {
   const shownIds = graded?.document.submissions.map(({ id }) => id) ?? [];
   // An upload's name may have a comma.
-  const texts = names !== undefined && entries.some(({ id }) => id === names) ? [names] : names?.split(',');
-  return (texts ?? []).map((text) => entries[shownIds.indexOf(text)] ?? findStudent(entries, text));
+  const ids = entries.map(({ id }) => id);
+  const texts = names !== undefined && [...ids, ...gone].includes(names) ? [names] : names?.split(',');
+  return (texts ?? [])
+    .filter((text) => ids.includes(text) || !gone.includes(text))
+    .map((text) => entries[shownIds.indexOf(text)] ?? findStudent(entries, text));
 }

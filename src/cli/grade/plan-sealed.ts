@@ -29,7 +29,7 @@ export function planSealed(
   checkSealed(sealed, { hasCode: paths.length > 0 || hasPaths, wasAnonymous, isOpen }, options);
   const { workers } = planWorkers({ ...options, allowWeakerSandbox: true });
   const { sandbox } = isolationFor(spec, workers);
-  const intake = { paths, rosters, extensions, sandbox, ...keptStudents(before, options) };
+  const intake = { paths, rosters, extensions, sandbox, ...keptStudents(sealed, before, options) };
   return {
     spec,
     config: target.config,

@@ -69,7 +69,8 @@ export async function readClass(plan: GradePlan, source: Submissions): Promise<C
     ...rules.warnings,
   ];
   const remarks = { notes: [...rules.notes, ...notes], warnings, lastWarnings: warnings };
-  return { spec, entries, languages: languagesOf(entries, code), handout, goVersion, ...remarks };
+  const { dropped } = collected;
+  return { spec, entries, dropped, languages: languagesOf(entries, code), handout, goVersion, ...remarks };
 }
 
 /** Applies the staff's tables to the students of a sealed run. It looks at no code. */
@@ -77,7 +78,8 @@ export async function readCorrections(plan: GradePlan, source: Corrections): Pro
   const collected = await collectClass(collectOptions(plan, source.intake));
   const { entries, warnings } = adjustedClass(collected.entries, source.adjustments, plan);
   const remarks = { notes: source.notes, warnings: [], lastWarnings: [...collected.warnings, ...warnings] };
-  return { spec: plan.spec, entries, languages: [], handout: undefined, goVersion: undefined, ...remarks };
+  const { dropped } = collected;
+  return { spec: plan.spec, entries, dropped, languages: [], handout: undefined, goVersion: undefined, ...remarks };
 }
 
 function collectOptions({ spec, out, workers }: GradePlan, intake: Intake): CollectOptions {

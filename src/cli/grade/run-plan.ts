@@ -6,6 +6,7 @@ import { printNotes } from '../../base/print-notes.ts';
 import type { GradedClass } from '../../class/grades/mark-changes.ts';
 import { takePackages } from '../../class/intake/take-packages.ts';
 import type { SolutionRecord } from '../../class/record/journal-record.ts';
+import { readDropped, writeDropped } from '../../class/run/dropped-file.ts';
 import {
   type ClassRun,
   type ClassRunEnd,
@@ -64,6 +65,7 @@ async function runClass(plan: GradePlan, toGrade: ClassToGrade): Promise<RunEnd>
     cpSync(source.folder.codeFolder, folder.codeFolder, { recursive: true });
     printNotes('warning', takePackages(config, folder.codeFolder, source));
   }
+  writeDropped(folder, source.kind === 'old run' ? readDropped(source.folder) : (toGrade.dropped ?? []));
   // Reading a class takes long enough for somebody to edit a test.
   if (sealed === undefined) takeHandout(folder.spec, config, folder.codeFolder);
   const run = plan.isAnonymous ? makeAnonymous(toGrade.entries, folder, plan.secret) : { entries: toGrade.entries };

@@ -46,6 +46,7 @@ test.skipIf(!HAS_SANDBOX).for(['', ' --anonymous'])(
     await desk.labs(`grade in --out run${option}`);
     expect((await desk.labs('grade --out run --roster groups.csv')).exitCode).toBe(4);
     expect((await desk.labs('grade --out run --forget junk')).exitCode).toBe(0);
+    for (const more of ['', ' --forget junk']) expect((await desk.labs(`grade in --out run${more}`)).exitCode).toBe(0);
     expect(Object.values(desk.scores())).toEqual([4, 4]);
   },
 );

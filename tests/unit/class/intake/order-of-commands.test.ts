@@ -3,6 +3,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { LabsError } from '../../../../src/base/errors.ts';
 import { collectClass } from '../../../../src/class/intake/collect-class.ts';
+import type { DroppedUpload } from '../../../../src/class/intake/dropped-uploads.ts';
 import { readRoster } from '../../../../src/class/people/roster.ts';
 import type { ClassEntry } from '../../../../src/class/record/journal-record.ts';
 import { findIsolation } from '../../../../src/execution/isolation.ts';
@@ -14,18 +15,23 @@ interface Command {
   /** The folders that the download has then. */
   uploads?: readonly string[];
   rosters?: readonly string[];
+  forget?: string;
 }
 
 /** Runs `labs grade` into one run folder. The digest of an upload is its name, or what follows `=` in it. */
 async function classAfter(commands: readonly Command[], before: ClassEntry[] = []): Promise<ClassEntry[]> {
   let entries = before;
-  for (const { uploads, rosters = [] } of commands) {
+  let dropped: DroppedUpload[] = [];
+  for (const { uploads, rosters = [], forget } of commands) {
+    for (const { id, digest } of entries) if (id === forget) dropped.push({ id, digest, reason: 'forgotten' });
+    entries = entries.filter(({ id }) => id !== forget);
     const names = (uploads ?? []).map((upload) => upload.split('='));
     const home = folderWith({
       ...Object.fromEntries(names.map(([name]) => [/\.pdf$/.test(name) ? `in/${name}` : `in/${name}/raft.ts`, ''])),
       ...Object.fromEntries(rosters.map((text, place) => [`${place}.csv`, text])),
     });
     const options = {
+      dropped,
       paths: uploads ? [join(home, 'in')] : [],
       rosters: rosters.map((_, place) => readRoster(join(home, `${place}.csv`), null)),
       ...{ extensions: [], before: entries, policy: null, entries: {}, codeFolder: join(home, 'code'), sandbox },
@@ -34,7 +40,7 @@ async function classAfter(commands: readonly Command[], before: ClassEntry[] = [
       digest: names.find(([name]) => shown.endsWith(`/${name}`)).at(-1),
       leftOut: [],
     });
-    ({ entries } = await collectClass(options, take));
+    ({ entries, dropped } = await collectClass(options, take));
   }
   return entries;
 }
@@ -48,6 +54,9 @@ async function marksAfter(...commands: Command[]): Promise<string> {
 const IDS = 'id\ns1\ns2';
 const NAMES = 'id,name\ns1,Bo Ek\nann,Ann Lee';
 const GROUPS = 'id,group\nu1,team-a\nu2,team-a\nu3,team-b';
+const PARTNERS = { uploads: ['s1', 's2x=work', 's3x=work'], rosters: [`${IDS}\ns3`] };
+const PATH = 'id,path\ns2,in/s2x';
+const WITH_ZOE = { uploads: ['s1', 'zoe'], rosters: [IDS] };
 
 test.for<[string, string, string]>([
   [IDS, 's2_lab2', 's1:s1 s2:s2_lab2'],
@@ -63,6 +72,14 @@ test.for<[string, string, string]>([
   [NAMES, 'Lee, Ann - raft', 'ann:Lee, Ann - raft s1:s1'],
   [NAMES, 'ann_smith', 'ann:- ann_smith:! s1:s1'],
   ['id,submitted_at\ns1,2026-10-01T20:00:00Z', 'zoe', 's1:s1 zoe:zoe'],
+  ['id,name,submitted_at\ns1,Bo Ek,2026-10-01T20:00:00Z', 'zoe', 's1:s1 zoe:zoe'],
+  ['id,submitted_at\ns1,2026-10-01T20:00:00Z\nbob,', 'zoe', 'bob:- s1:s1 zoe:zoe'],
+  ['id,submitted_at\ns1,2026-10-01T20:00:00Z\nbob,', 'bobby', 'bob:- bobby:! s1:s1'],
+  ['id\ns1\nann\nann.lee', 'ann.lee.pdf', 'ann:- ann.lee:? s1:s1'],
+  [NAMES, 'ann_report.pdf', 'ann:? s1:s1'],
+  [IDS, 's2lab2.pdf', 's1:s1 s2:?'],
+  [IDS, 's1lab2.pdf', 's1:s1 s2:-'],
+  [IDS, 'notes.pdf', 's1:s1 s2:-'],
   ['id\ns1', 'zoe', 's1:s1 zoe:!'],
 ])('with the roster %j, %s gives %s', async ([roster, upload, marks]) => {
   expect(await marksAfter({ uploads: ['s1', upload], rosters: [roster] })).toBe(marks);
@@ -96,6 +113,27 @@ test.for<[string, Command[], string]>([
     's1:s1 s2:x',
   ],
   ['a copy by nobody', [{ uploads: ['s1', 'x=s1'], rosters: [IDS] }, {}], 's1:s1 s2:- x:!'],
+  [
+    'a small table of groups with an absent student',
+    [{ uploads: ['s101', 's102', 's103'] }, { rosters: ['id,group\ns101,owls\ns104,owls'] }],
+    's101:s101 s102:s102 s103:s103 s104:-',
+  ],
+  ['excusing somebody without an upload', [{ uploads: ['s1'] }, { rosters: ['id,excused\ndan,yes'] }], 'dan:- s1:s1'],
+  ['a path to one of two equal uploads', [PARTNERS, { rosters: [PATH] }], 's1:s1 s2:work s3:- s3x:!'],
+  [
+    'that path beside the download',
+    [{ ...PARTNERS, rosters: [...PARTNERS.rosters, PATH] }],
+    's1:s1 s2:work s3:- s3x:!',
+  ],
+  ['the download after that path', [PARTNERS, { rosters: [PATH] }, PARTNERS], 's1:s1 s2:work s3:- s3x:!'],
+  ['forgetting an upload', [WITH_ZOE, { forget: 'zoe' }, WITH_ZOE], 's1:s1 s2:-'],
+  ['forgetting it beside the download', [WITH_ZOE, { ...WITH_ZOE, forget: 'zoe' }], 's1:s1 s2:-'],
+  ['changing a forgotten upload', [WITH_ZOE, { forget: 'zoe' }, { uploads: ['zoe=new'] }], 's1:s1 s2:- zoe:!'],
+  [
+    'enrolling the author of a forgotten upload',
+    [WITH_ZOE, { forget: 'zoe' }, { ...WITH_ZOE, rosters: ['id\nzoe'] }],
+    's1:s1 s2:- zoe:zoe',
+  ],
 ])('%s', async ([, commands, marks]) => {
   expect(await marksAfter(...commands)).toBe(marks);
 });
@@ -108,6 +146,18 @@ test('the members of a group get its time, its extension and its adjustments', a
     const entries = await classAfter([{ uploads, rosters: [GROUPS] }], [{ ...team, ...facts }]);
     expect(entries).toMatchObject([facts, facts, { isMissing: true }]);
   }
+});
+
+test.for([
+  'id,submitted_at\ns1,2026-10-01T20:00:00Z\ns2,2026-10-01T20:00:00Z\ns3,2026-10-01T20:00:00Z',
+  'id,group\ns1,owls\ns2,owls\ns3,owls\nzo,owls',
+])('a run that is older than strays keeps its marks beside the table %j', async (table) => {
+  const graded = await classAfter([{ uploads: ['s1', 's2', 's3', 'zoe'], rosters: [table] }]);
+  const stored = graded.map(({ isEnrolled: _, isStray: __, ...entry }) => entry);
+  const strays = async (...commands: Command[]) =>
+    (await classAfter(commands, stored)).filter(({ isStray }) => isStray);
+  expect(await strays({}, { rosters: [table] }, { uploads: ['zoe'] })).toEqual([]);
+  expect(await strays({}, { rosters: [IDS] })).toMatchObject([{ id: 'zoe' }]);
 });
 
 const UPLOADS = [
