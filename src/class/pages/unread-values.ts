@@ -4,13 +4,13 @@ import { foldedList, html, type Markup } from '../../pages/markup.ts';
 import { showScenarioLine } from '../../testkit/lab-test/user-scenario.ts';
 import type { ClassDocument } from '../grades/class-document.ts';
 
-/** The lines of a lab that have tripped over students' null or missing fields, the one that most students meet first. */
+/** The lines of a lab that have read students' missing or mistyped fields, the one that most students meet first. */
 export function unreadValues({ submissions }: ClassDocument, link: (id: string) => Markup): Markup | undefined {
   const failures = submissions.flatMap(({ id, report }) =>
     report.parts
       .flatMap(({ tests }) => tests)
       .flatMap(({ failure }) =>
-        failure?.observed === 'absent-value' && failure.scenario
+        failure?.scenario && ['absent-value', 'mistyped-value'].includes(failure.observed ?? '')
           ? { id, line: showScenarioLine(failure.scenario), message: failure.message }
           : [],
       ),

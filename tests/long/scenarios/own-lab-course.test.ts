@@ -61,7 +61,7 @@ test.for(LANGUAGES)('a course in $language goes from Raft through two labs of th
   await succeed(`init ${ann} --lab tickets --course 2022${option}`, staff);
   expect(filesBelow(ann).filter((path) => /hidden|solution|bugs|election\./.test(path))).toEqual([]);
   const packed = execFileSync('tar', ['-tzf', join(ann, '.labs', 'labs.tgz')], { encoding: 'utf8' });
-  expect(packed).not.toMatch(/dist\/homework\/|\/solution\//);
+  expect(packed).not.toMatch(/reference\/(labs|systems)\/|\/solution\//);
   expect(await succeed('list', ann)).toMatch(/2A.*counter\/fail-over/s);
   execFileSync(check[0], check.slice(1), { cwd: code });
 
