@@ -1,12 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { isOutside } from '../../base/paths.ts';
+import { readSource } from '../glomers/find-programs.ts';
 import type { ListedPackage } from './go-test/go-list.ts';
 
 /** Lines that report no error of their own. */
 const CONTEXT = /^(?:# |go: downloading |package \S+$|\s+imports \S+$|$)|: too many errors$/;
 const EXCLUDED = /\bbuild constraints exclude all Go files in (.+)$/;
 const UNDEFINED = /^(.+\.go):\d+(?::\d+)?(?:\[.*\])?: undefined: (?:(\w+)\.)?(\w+)$/;
+const NAMED_IMPORT = /(\w+|\.)[ \t]+"([^"\n]+)"/g;
 
 /**
  * The names and packages about which a failed build for WebAssembly complains, if each of its errors is about one that Linux has.
@@ -22,8 +24,13 @@ export function linuxOnly(output: string, root: string, onLinux: readonly Listed
     if (folder !== undefined) return foreign.find(({ Dir }) => Dir === resolve(root, folder))?.ImportPath;
     const [, file, qualifier, name] = UNDEFINED.exec(error) ?? [];
     if (file === undefined || name === undefined) return undefined;
-    const isMeant = ({ Name, Dir }: ListedPackage) =>
-      qualifier === undefined ? Dir === dirname(resolve(root, file)) : Name === qualifier;
+    const source = readSource(resolve(root, file));
+    const renamed = [...source.matchAll(NAMED_IMPORT)].flatMap(([, as, path]) =>
+      as === (qualifier ?? '.') ? path : [],
+    );
+    const isMeant = ({ Name, Dir, ImportPath }: ListedPackage) =>
+      renamed.includes(ImportPath) ||
+      (qualifier === undefined ? Dir === dirname(resolve(root, file)) : Name === qualifier);
     const owner = foreign.find((each) => isMeant(each) && declares(each, name));
     return owner && `${owner.ImportPath}.${name}`;
   };

@@ -19,12 +19,18 @@ var (
 	narrow      uint16
 	old         int32
 	typed       atomic.Int64
+	even        int
+	key         int
+	taken       = map[int]bool{}
 )
 
 func ids() []int {
 	plain++
 	narrow += 1
-	return []int{plain, int(narrow), int(atomic.AddInt32(&old, 1)), int(typed.Add(1))}
+	even += 2
+	key++
+	taken[key] = true
+	return []int{plain, int(narrow), int(atomic.AddInt32(&old, 1)), int(typed.Add(1)), even / 2, key}
 }
 
 func takeIDs() {
@@ -46,7 +52,7 @@ describe.skipIf(!hasGo())('package counters in Go', () => {
       const { stdout, stderr, exitCode } = await labs(line.split(' '), { cwd: changedReference(changes) });
       const taken = stdout.match(/(?<=ids \[)[\d ]+/g) ?? [];
       expect(taken.length, (stdout + stderr).slice(-1_000)).toBeGreaterThan(20);
-      expect(taken).toEqual(taken.map((_, at) => `${at + 1} `.repeat(4).trim()));
+      expect(taken).toEqual(taken.map((_, at) => `${at + 1} `.repeat(6).trim()));
       expect(exitCode).toBe(0);
     },
   );

@@ -7,7 +7,7 @@ const top = folderWith({
   'unix/calls.go':
     'package unix\n\nfunc Getpid() int\n\nconst (\n\tLOCK_EX   = 0x2\n)\n\n// Absent is only mentioned.\n',
   'tty/tty_linux.go': 'package tty\n\nfunc isTerminal() bool\n',
-  'src/mr/worker.go': 'package mr\n\nfunc own() {}\n',
+  'src/mr/worker.go': 'package mr\n\nimport (\n\tsys "x/sys/unix"\n\t. "x/sys/unix"\n)\n\nfunc own() {}\n',
 });
 
 const ON_LINUX = [
@@ -25,6 +25,8 @@ test.each([
   ['a function', `# lab/mr\n${at('undefined: unix.Getpid')}`, ['x/sys/unix.Getpid']],
   ['a constant', `${at('undefined: unix.LOCK_EX')}\n${at('too many errors')}`, ['x/sys/unix.LOCK_EX']],
   ['a name within another module', '../tty/color.go:5:2: undefined: isTerminal', ['x/tty.isTerminal']],
+  ['a package under another name', at('undefined: sys.Getpid'), ['x/sys/unix.Getpid']],
+  ['a package without a name', at('undefined: Getpid'), ['x/sys/unix.Getpid']],
   ['a whole package', excluded('tty'), ['x/tty']],
   ['a package that Linux lacks, too', excluded('windows'), undefined],
   ['a name that Linux lacks, too', at('undefined: unix.Absent'), undefined],

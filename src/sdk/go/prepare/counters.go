@@ -8,9 +8,9 @@ import (
 )
 
 const (
-	countsUp = `[^.\w]NAME\s*(\+\+|\+=\s*1\b|=\s*NAME\s*\+\s*1\b|\.Add\(1\))|\.Add\w+\(&NAME,\s*1\)`
-	// A variable that counts down, is an index, or limits a loop is a number of things, and no id.
-	countsThings = `[^.\w]NAME\s*(--|-=|\.Add\(-)|&NAME,\s*-|\[NAME\b|<=?\s*NAME\b`
+	countsUp = `[^.\w]NAME\s*(\+\+|\+=\s*\d|=\s*NAME\s*\+\s*\d|\.Add\(\d+\))|\.Add\w+\(&NAME,\s*\d+\)`
+	// A variable that counts down or limits a loop is a number of things, and no id.
+	countsThings = `[^.\w]NAME\s*(--|-=|\.Add\(-)|&NAME,\s*-|<=?\s*NAME\b`
 )
 
 // registerCounters tells our package node of the file's variables from which the package takes ids (node/counters.go).
