@@ -19,9 +19,13 @@ export interface RunSurvey {
   fieldKinds?: FieldKinds;
 }
 
+/** A test may repeat a call until some time has passed. */
+const FIXED_RESULT_MS = 5;
+
 const methodOf = ({ kind }: SimNode, method: string): string => `${kind}.${method}`;
 
-const isAmongServers = ({ from, to }: Pick<Rpc, 'from' | 'to'>): boolean => from !== to && !from.spec.isClient && !to.spec.isClient;
+const isAmongServers = ({ from, to }: Pick<Rpc, 'from' | 'to'>): boolean =>
+  from !== to && !from.spec.isClient && !to.spec.isClient;
 
 /** @returns a function that gives the survey so far. */
 export function surveyRun(world: World): () => RunSurvey {
@@ -44,10 +48,22 @@ export function surveyRun(world: World): () => RunSurvey {
 /** Makes the nodes leave out the work that the run's variation names, whatever their language. A lecturer's lab changes the states itself. */
 export function takeShortcut(world: World): void {
   const { shortcut } = world.variation;
-  if (shortcut?.kind === 'results') world.fixedResult = (node, method) => shortcut.results[methodOf(node, method)];
+  if (shortcut?.kind === 'results') fixResults(world, shortcut.results);
   if (shortcut?.kind === 'no-saves') world.observers.add({ onStop: ({ disk }) => disk.write('', '') });
   if (shortcut?.kind === 'no-talk' || shortcut?.kind === 'fan-out') world.network.swallows = isAmongServers;
   if (shortcut?.kind === 'fan-out') fanOut(world);
+}
+
+function fixResults(world: World, results: Results): void {
+  world.takesCall = (node, method, callId) => {
+    const { incarnation } = node;
+    const result = results[methodOf(node, method)];
+    if (result === undefined) return false;
+    world.scheduler.scheduleTask(FIXED_RESULT_MS, () => {
+      if (node.isAlive && node.incarnation === incarnation) world.completeCall(node, callId, result);
+    });
+    return true;
+  };
 }
 
 function fanOut({ network, observers, nodes }: World): void {
