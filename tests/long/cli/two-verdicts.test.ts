@@ -178,13 +178,14 @@ describe('a finding', () => {
     expect(await runsOf(remembersOnlyLastRequest)).toMatchObject([passes, passes]);
     // A retry harms a service that recognizes no duplicate at all.
     const [unaware] = await runsOf({ ...remembersOnlyLastRequest, to: '-1 === (this.latest' });
-    expect(outcomeOf(unaware)).toBe('failed');
+    expect(outcomeOf(unaware)).toBe('failed by repeat-counts');
   });
 
   it('is no advice if the code fails without the foreign fault, too', async () => {
     const idle = { file: 'mapreduce/worker.ts', from: 'await runMap(env, assignment);', to: 'await pause(1e9);' };
     const runs = await byCourseRules(idle, ['1/unreliable']);
-    expect(runs).toMatchObject([{ status: 'failed', failure: { conditions: 'messages are lost' } }]);
+    expect(runs).toMatchObject([{ status: 'failed', repeatedWith: { omittedKinds: ['network-mode'] } }]);
+    expect(runs[0].failure.conditions).toBeUndefined();
   });
 
   it('is advice only by the course’s rules if output is written in place', async () => {
