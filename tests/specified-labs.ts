@@ -64,10 +64,6 @@ export function specifiedLabs() {
       const limits = { memoryMb: 512, stepCpuMs: 3000, cpuS: 120 };
       runners.set(key, new TestRunner({ submission, limits, consoleFd: undefined }));
     }
-    return (
-      await runners
-        .get(key)
-        .grade({ test, seed: play.seed ?? 1, variation: play.variation })
-    ).run;
+    return (await runners.get(key).grade({ test, seed: play.seed ?? 1, variation: play.variation })).run;
   };
 }

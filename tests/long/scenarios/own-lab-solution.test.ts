@@ -108,11 +108,9 @@ describe.skipIf(!HAS_SANDBOX)('a lab’s solution', () => {
     await run('init handout --lab lab');
     writeFiles(cwd, { 'handout/tally.ts': withState('{ negative: true }') });
     await run(GRADE);
-    expect([await ruleIn(cwd, '--submission', 'class/ann'), await ruleIn(join(cwd, 'handout')), markIn('run')]).toEqual([
-      'tally.complete-values',
-      'tally.complete-values',
-      0,
-    ]);
+    expect([await ruleIn(cwd, '--submission', 'class/ann'), await ruleIn(join(cwd, 'handout')), markIn('run')]).toEqual(
+      ['tally.complete-values', 'tally.complete-values', 0],
+    );
   });
 
   test('is tried again on the way to the marks of a mended lab', async () => {
