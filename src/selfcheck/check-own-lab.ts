@@ -39,6 +39,7 @@ export interface CheckOptions {
   /** For the stubs and the bugs. */
   seeds: PlanRequest['seeds'];
   solutionSeeds: number;
+  shortcutSeeds: number;
   onProgress(describe: () => string): void;
 }
 
@@ -127,7 +128,7 @@ export async function* checkOwnLab(lab: CheckedLab, options: CheckOptions, isOnl
       id,
       variation,
       rules: { endsAtLimits: true },
-      ...(variation.surveys && { seeds: 1, seed: SURVEY_SEED }),
+      ...(variation.surveys ? { seeds: 1, seed: SURVEY_SEED } : { seeds: options.shortcutSeeds }),
     });
   for await (const shortcut of checkShortcuts(graded, playSolution, lab.shortcuts)) {
     const { id, title, earned, points } = shortcut;

@@ -37,6 +37,7 @@ export async function checkOwnLabs(
     jobs: parseJobs(given.jobs),
     seeds: given.seeds ? parseCount('--seeds', given.seeds, 10_000) : (config.seeds ?? (({ seeds }) => seeds)),
     solutionSeeds: parseCount('--reference-seeds', given.referenceSeeds, 100_000, 0),
+    shortcutSeeds: parseCount('--seeds', given.seeds ?? '1', 10_000),
     onProgress: progressPrinter(),
   };
   const print = given.reporter === 'text' ? console.log : () => {};
