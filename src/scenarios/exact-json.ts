@@ -1,6 +1,7 @@
 /** JSON whose integers keep all their digits. */
 
-const { parse, rawJSON } = JSON;
+// The pages' code sees this file, with the older types of browsers.
+const { parse, rawJSON } = JSON as JSON & { rawJSON(text: string): object };
 
 /** No shorter number is too large. */
 const MANY_DIGITS = /\d{16}/;

@@ -39,8 +39,10 @@ export function surveyRun(world: World): () => RunSurvey {
     onSend(rpc) {
       done.talks ||= isAmongServers(rpc);
     },
-    onReturn: (node, method, _, value) =>
-      void (node.spec.isClient ? ofClients : ofServers).getOrInsert(methodOf(node, method), value),
+    onReturn(node, method, _, value) {
+      const results = node.spec.isClient ? ofClients : ofServers;
+      if (!results.has(methodOf(node, method))) results.set(methodOf(node, method), value);
+    },
   });
   return () => ({ ...done, results: Object.fromEntries(ofClients.size > 0 ? ofClients : ofServers) });
 }
