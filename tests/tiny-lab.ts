@@ -128,3 +128,8 @@ export const LAB_FOR_BOTH = LAB_TS.replace("name: 'tally',", "name: 'tally', lan
 export function inFolder(folder: string, files: Record<string, string>): Record<string, string> {
   return Object.fromEntries(Object.entries(files).map(([path, text]) => [`${folder}/${path}`, text]));
 }
+
+/** The output of `labs selfcheck` without the students who skip the work, which own-lab-shortcuts.test.ts checks. */
+export function withoutShortcuts(output: string): string {
+  return output.replaceAll(/^ {2}[·!] .*\n( {6}.*\n)*/gm, '');
+}

@@ -17,6 +17,8 @@ export function makeKVServer() {
   return { ...ours.makeKVServer(), keptChars: () => JSON.stringify(tables.map((table) => [...table])).length };
 }`;
 
+import { withoutShortcuts } from '../../tiny-lab.ts';
+
 test('kvappend, written again with the public interface, catches each of its planted bugs', async () => {
   const cwd = folderWith({
     'grading.config.json': '{ "version": 1, "labs": ["once"] }',
@@ -33,17 +35,17 @@ test('kvappend, written again with the public interface, catches each of its pla
   const { exitCode, stdout } = await labs(['selfcheck', '--seeds', '1', '--reference-seeds', '3', '--jobs', '1'], {
     cwd,
   });
-  expect(stdout).toMatchInlineSnapshot(`
+  expect(withoutShortcuts(stdout)).toMatchInlineSnapshot(`
     "once
-      ✓ solution  passes 6 of 6 tests, in 18 runs
-      ✓ stubs     fail 6 of 6 tests with points
-      ✓ KA01      fails writes/random-faults
-      ✓ KA02      fails writes/random-faults
-      ✓ KA03      fails writes/random-faults
-      ✓ KA04      fails writes/many-appends
-      ✓ KA05      fails writes/replaced-value
-      ✓ KA06      fails writes/many-readers
-      ✓ KA07      fails writes/same-text
+      ✓ solution        passes 6 of 6 tests, in 18 runs
+      ✓ stubs           fail 6 of 6 tests with points
+      ✓ KA01            fails writes/random-faults
+      ✓ KA02            fails writes/random-faults
+      ✓ KA03            fails writes/random-faults
+      ✓ KA04            fails writes/many-appends
+      ✓ KA05            fails writes/replaced-value
+      ✓ KA06            fails writes/many-readers
+      ✓ KA07            fails writes/same-text
 
     9 of 9 checks pass
     "

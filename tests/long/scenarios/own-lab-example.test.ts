@@ -5,6 +5,7 @@ import { filesBelow } from '../../../src/base/files-below.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { folderWith, labs, stable } from '../../cli/labs.ts';
 import { installation } from '../../installation.ts';
+import { withoutShortcuts } from '../../tiny-lab.ts';
 
 const home = folderWith({});
 const course = join(home, 'course');
@@ -27,7 +28,7 @@ test('the example has sound types, and its tests pass the solution and catch the
   succeed(TSC, course);
   // Standard error has the progress, which depends on the machine's speed.
   expect(
-    succeed('labs selfcheck --language typescript --reference-seeds 2 --jobs 1 2>/dev/null', course),
+    withoutShortcuts(succeed('labs selfcheck --language typescript --reference-seeds 2 --jobs 1 2>/dev/null', course)),
   ).toMatchInlineSnapshot(`
     "pb
       ✓ solution         passes 15 of 15 tests, in 30 runs
@@ -114,13 +115,13 @@ test('selfcheck tells of a test that the solution fails, one that the stubs pass
     ['selfcheck', '--language', 'typescript', '--seeds', '1', '--reference-seeds', '1', '-j', '1'],
     { cwd },
   );
-  expect(stdout).toMatchInlineSnapshot(`
+  expect(withoutShortcuts(stdout)).toMatchInlineSnapshot(`
     "pb
-      ✗ solution  passes 16 of 17 tests, in 17 runs
+      ✗ solution        passes 16 of 17 tests, in 17 runs
           views/too-much at seed 1: the test’s assertion fails: “nobody passes”
-      ✗ stubs     fail 16 of 17 tests with points
+      ✗ stubs           fail 16 of 17 tests with points
           views/too-little at seed 1: passed
-      ✗ harmless  is not caught by store/basic: calls end sooner
+      ✗ harmless        is not caught by store/basic: calls end sooner
 
     0 of 3 checks pass
     "
