@@ -58,6 +58,15 @@ function asJson({ test, points }: ListedTest): object {
 /** Narrowest window in which the texts stand beside the id of their test, instead of below it. */
 const BESIDE_COLUMNS_MIN = 110;
 
+/** A lab's test that names no rule may have no assertion, and rely on these. */
+function furtherChecks({ scenario }: ListedTest['test']): string[] {
+  const { model, rules = {} } = (scenario?.options.rule === undefined && scenario?.lab) || {};
+  return [
+    ...(model?.steps || model?.level ? ['the results fit the lab’s model'] : []),
+    ...(Object.values(rules).some(({ invariant }) => invariant) ? ['the invariants hold'] : []),
+  ];
+}
+
 function testLines({ test, points }: ListedTest, isGo: boolean): string[] {
   const { id, title, isExtra, courseName, scenario, property, faults } = test;
   const columns = windowColumns();
@@ -65,7 +74,7 @@ function testLines({ test, points }: ListedTest, isGo: boolean): string[] {
   const kind = isExtra ? `  [${origin}${isSearch(test) ? ', not graded' : ''}]` : '';
   const text = [
     `${title}${kind}${isGo && courseName !== undefined ? `  [${courseName}]` : ''}`,
-    `checks: ${property.statement}`,
+    `checks: ${[property.statement, ...furtherChecks(test)].join('; ')}`,
     ...(faults.length > 0 ? [`faults: ${faults.join('; ')}`] : []),
   ].join('\n');
   if (columns !== undefined && columns < BESIDE_COLUMNS_MIN) {

@@ -61,3 +61,8 @@ test('our own labs are tried in the same way', async () => {
     "
   `);
 });
+
+test('the list says that a test without a rule has the invariants, too', async () => {
+  const { stdout } = await labs(['list', 'adding'], { cwd: folderWith(STAFF_FILES) });
+  expect(stdout.replaceAll(/\s+/g, ' ')).toContain('tests hold; the invariants hold');
+});
