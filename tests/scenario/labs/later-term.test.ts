@@ -15,7 +15,7 @@ test.each([1, 2, 3, 4, 5])(
 );
 
 test.each(['R38', 'R39'])(
-  '%s costs its point, because it shows without the clocks that its failure names',
+  '%s costs its point, because it shows without the clocks, and that run is the one that is shown',
   async (id) => {
     const repeats: unknown[] = [];
     const play = async ({ variation }) => {
@@ -25,7 +25,8 @@ test.each(['R38', 'R39'])(
     };
     const run = await judgeRun({ test: laterTerm, seed: 1 }, await runReference(laterTerm, labBug(id).patches), play);
     expect(run.status).toBe('failed');
-    expect(run.failure?.conditions).toContain('0.02 times its usual speed earlier');
+    expect([run.failure?.rule, run.failure?.conditions]).toEqual(['raft.higher-term-wins', undefined]);
+    expect(run.rulings).toContain('repeat-counts');
     expect(repeats).toEqual(['raft.higher-term-wins']);
   },
 );
