@@ -5,7 +5,7 @@ export function endWithInput(): void {
   if (!process.env.LABS_ENDS_WITH_INPUT) return;
   delete process.env.LABS_ENDS_WITH_INPUT;
   process.stdin.once('close', async () => {
-    const { killEach, treeOf } = await import('../sandbox/process-tree.ts');
+    const { killEach, treeOf } = await import('../base/sandbox/process-tree.ts');
     killEach(treeOf(process.pid).slice(1));
     process.exit(EXIT.inconclusive);
   });

@@ -1,6 +1,6 @@
 import { LabsError } from '../base/errors.ts';
+import { limitsThatDiffer } from '../base/sandbox/host-limits.ts';
 import { type GradeSpec, machineOfSpec } from '../class/record/grade-spec.ts';
-import { limitsThatDiffer } from '../sandbox/host-limits.ts';
 import { whyNoNativeMachine } from '../submission/go/go-test/machines.ts';
 import type { MachineName } from '../testkit/lab-test/original.ts';
 

@@ -2,10 +2,10 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { LabsError } from '../base/errors.ts';
 import { printNotes } from '../base/print-notes.ts';
+import { RunUser } from '../base/sandbox/run-user.ts';
+import type { Sandbox } from '../base/sandbox/sandbox.ts';
 import type { LoadedConfig } from '../config/load-config.ts';
 import type { PlannedReports } from '../plan/plan-reports.ts';
-import { RunUser } from '../sandbox/run-user.ts';
-import type { Sandbox } from '../sandbox/sandbox.ts';
 import { writableFolder } from '../submission/cache.ts';
 import { findToolchain, folderForPrograms } from '../submission/go/toolchain.ts';
 

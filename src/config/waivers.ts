@@ -1,7 +1,7 @@
 import { didYouMean } from '../base/suggest.ts';
-import { ALL_LABS, noUncaughtError } from '../contract/all-labs.ts';
 import type { LabRecord } from '../labs/lab-record.ts';
 import { contractsOf, LABS } from '../labs/registry.ts';
+import { ALL_LABS, noUncaughtError } from '../testkit/contract/all-labs.ts';
 import type { Problem } from './resolve-config.ts';
 
 /** Code that breaks one of the other rules of all labs leaves no run that could go on. */

@@ -1,4 +1,4 @@
-import { type Answer, resultOf } from '../sandbox/sandboxed-script.ts';
+import { type Answer, resultOf } from '../base/sandbox/sandboxed-script.ts';
 import { compileGo } from '../submission/go/compile.ts';
 import type { Compiled, CompileRequest } from '../submission/go/compile-request.ts';
 import type { WorkerSource } from './idle-workers.ts';

@@ -1,5 +1,5 @@
 /** A worker that compiles trusted Go code. It outlives a build, so the code that instruments and rewrites a module is warm. */
-import { answerOf } from '../sandbox/sandboxed-script.ts';
+import { answerOf } from '../base/sandbox/sandboxed-script.ts';
 import { compileGo } from '../submission/go/compile.ts';
 import type { CompileMessage } from './compile-in-worker.ts';
 

@@ -1,4 +1,4 @@
-import type { Answer as ScriptAnswer } from '../sandbox/sandboxed-script.ts';
+import type { Answer as ScriptAnswer } from '../base/sandbox/sandboxed-script.ts';
 import type { FromGoWorker } from './go-test/messages.ts';
 import type { FromWorker } from './messages.ts';
 import { type Exchange, type OnProgress, type Worker, WorkerProcess } from './worker-process.ts';

@@ -1,7 +1,7 @@
 import { LabsError } from '../base/errors.ts';
+import { findSandbox, type MissingPart } from '../base/sandbox/find-sandbox.ts';
+import type { Sandbox } from '../base/sandbox/sandbox.ts';
 import type { Config } from '../config/schema.ts';
-import { findSandbox, type MissingPart } from '../sandbox/find-sandbox.ts';
-import type { Sandbox } from '../sandbox/sandbox.ts';
 import type { ProcessIsolation } from './messages.ts';
 
 export interface IsolationRequest {

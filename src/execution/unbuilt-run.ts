@@ -1,7 +1,7 @@
 import type { ErrorPlace } from '../base/errors.ts';
 import { shownText } from '../base/shown-text.ts';
-import { itBuilds } from '../contract/all-labs.ts';
 import { showPlace } from '../submission/stack-map.ts';
+import { itBuilds } from '../testkit/contract/all-labs.ts';
 import { naming } from '../testkit/lab-test/failure.ts';
 import type { RunFailure } from '../testkit/lab-test/test-run.ts';
 import { EMPTY_RUN, type RunResult } from '../verdict/run-result.ts';

@@ -1,5 +1,5 @@
 import { availableParallelism, totalmem } from 'node:os';
-import { systemText } from '../sandbox/process-tree.ts';
+import { systemText } from '../base/sandbox/process-tree.ts';
 
 /** The limits of a machine or container; Infinity where there is none. */
 export interface Room {

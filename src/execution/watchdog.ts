@@ -13,7 +13,7 @@
 import { writeSync } from 'node:fs';
 import { Session } from 'node:inspector/promises';
 import { workerData } from 'node:worker_threads';
-import { cpuTimeMs, killEach, queuedTimeMs } from '../sandbox/process-tree.ts';
+import { cpuTimeMs, killEach, queuedTimeMs } from '../base/sandbox/process-tree.ts';
 import { CpuAccount } from './cpu-account.ts';
 import { PROGRESS, type Profile, REAL_TIME_FACTOR, SAMPLER, WATCHDOG_FD, type WatchdogReport } from './messages.ts';
 

@@ -1,6 +1,7 @@
 import { known } from '../base/assert.ts';
 import type { LabsError } from '../base/errors.ts';
 import { shownPath } from '../base/paths.ts';
+import type { Sandbox } from '../base/sandbox/sandbox.ts';
 import { shownLine } from '../base/shown-text.ts';
 import { timedWork } from '../execution/timed-work.ts';
 import { unbuiltRun } from '../execution/unbuilt-run.ts';
@@ -8,7 +9,6 @@ import type { CodeOptions } from '../plan/options.ts';
 import { type Plan, runsOf } from '../plan/plan.ts';
 import { showsOneRun } from '../plan/settings.ts';
 import { codeFolderOf } from '../plan/workspace.ts';
-import type { Sandbox } from '../sandbox/sandbox.ts';
 import { mayComeFromTester, onlyWithOurTester } from '../submission/handout/prove-port-error.ts';
 import { snapshotOf } from '../submission/load-version.ts';
 import type { LoadedSubmission } from '../submission/loaded-submission.ts';

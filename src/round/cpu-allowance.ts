@@ -1,5 +1,5 @@
+import { treeOf, usageOf } from '../base/sandbox/process-tree.ts';
 import { isBuilding } from '../base/share-cores.ts';
-import { treeOf, usageOf } from '../sandbox/process-tree.ts';
 
 const TICK_MS = 250;
 

@@ -1,9 +1,9 @@
+import { residentMb, treeOf } from '../base/sandbox/process-tree.ts';
+import { jobMemoryMb } from '../base/sandbox/sandbox.ts';
 import { isBuilding } from '../base/share-cores.ts';
 import { temporaryFolder } from '../base/temporary-folder.ts';
 import { TestRunner, type TestRunnerOptions } from '../execution/test-runner.ts';
 import type { Plan } from '../plan/plan.ts';
-import { residentMb, treeOf } from '../sandbox/process-tree.ts';
-import { jobMemoryMb } from '../sandbox/sandbox.ts';
 import type { RunRecord } from '../testkit/lab-test/observed-run/run-record.ts';
 import type { RunResult } from '../verdict/run-result.ts';
 import { AnalysisProcess, LimitMet, MEMORY_CHECK_MS } from './analysis-process.ts';

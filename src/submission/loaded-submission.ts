@@ -1,8 +1,8 @@
 import { known } from '../base/assert.ts';
 import { withQuotes } from '../base/packed-text.ts';
 import { remembered } from '../base/remembered.ts';
+import type { Sandbox } from '../base/sandbox/sandbox.ts';
 import { ERROR_MAX, shownText } from '../base/shown-text.ts';
-import type { Sandbox } from '../sandbox/sandbox.ts';
 import { withGoNames } from '../testkit/lab-test/go-names.ts';
 import type { LabEntry } from '../testkit/lab-test/lab-entry.ts';
 import type { Remark } from '../testkit/lab-test/remarks.ts';

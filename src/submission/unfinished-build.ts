@@ -1,6 +1,6 @@
 import { LabsError } from '../base/errors.ts';
 import { machineTrouble, scarcity } from '../base/machine-trouble.ts';
-import type { ProgramFailed, ProgramFault } from '../sandbox/run-program.ts';
+import type { ProgramFailed, ProgramFault } from '../base/sandbox/run-program.ts';
 
 /** Only `build-limit` costs points (`costsPoints`). */
 const CODES: Readonly<Record<ProgramFault, string>> = {

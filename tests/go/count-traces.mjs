@@ -1,7 +1,8 @@
 // node count-traces.mjs RUNS TOP PACKAGE TEST prints the different ends of a native test with one seed, in the sandbox and
 // outside. It is a process of its own, so that it can have another Go.
+
+import { findSandbox } from '../../dist/base/sandbox/find-sandbox.js';
 import { OriginalRunner } from '../../dist/execution/go-test/original-runner.js';
-import { findSandbox } from '../../dist/sandbox/find-sandbox.js';
 import { Originals } from '../../dist/submission/go/go-test/originals.js';
 
 const [runs, top, folder, name] = process.argv.slice(2);

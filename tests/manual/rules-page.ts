@@ -1,4 +1,4 @@
-import { isAmong, weightOf } from '../../src/contract/contract.ts';
+import { isAmong, weightOf } from '../../src/base/contract.ts';
 import { COURSE_IDS, findCourse } from '../../src/labs/courses/registry.ts';
 import { CONTRACTS } from '../../src/labs/registry.ts';
 import { page, table } from './markdown.ts';

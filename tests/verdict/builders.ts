@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { findTest } from '../../src/config/names.ts';
-import { leaderElection } from '../../src/contract/raft.ts';
 import { findCourse } from '../../src/labs/courses/registry.ts';
+import { leaderElection } from '../../src/testkit/contract/raft.ts';
 import { naming } from '../../src/testkit/lab-test/failure.ts';
 import type { OriginalTest } from '../../src/testkit/lab-test/lab-test.ts';
 import type { Original } from '../../src/testkit/lab-test/original.ts';

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { type Assignment, type Clause, type Weight, type Weights, weightOf } from '../../src/base/contract.ts';
 import { packagePath } from '../../src/base/package-path.ts';
-import { ALL_LABS } from '../../src/contract/all-labs.ts';
-import { type Assignment, type Clause, type Weight, type Weights, weightOf } from '../../src/contract/contract.ts';
-import { electionSafety } from '../../src/contract/raft.ts';
 import { COURSE_IDS, findCourse } from '../../src/labs/courses/registry.ts';
 import { CONTRACTS } from '../../src/labs/registry.ts';
+import { ALL_LABS } from '../../src/testkit/contract/all-labs.ts';
+import { electionSafety } from '../../src/testkit/contract/raft.ts';
 
 const CLAUSES = CONTRACTS.flatMap(({ faults, inputs, rules }): Clause[] => [...faults, ...inputs, ...rules]);
 

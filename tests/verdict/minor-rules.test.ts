@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { isAmong, isMinorIn, type Rule } from '../../src/contract/contract.ts';
-import { electionSafety, messageEconomy } from '../../src/contract/raft.ts';
-import { logIsTrimmed } from '../../src/contract/replicated.ts';
+import { isAmong, isMinorIn, type Rule } from '../../src/base/contract.ts';
 import type { Variation } from '../../src/harness/variation.ts';
 import { COURSE_IDS, findCourse } from '../../src/labs/courses/registry.ts';
 import { CONTRACTS, definedTest } from '../../src/labs/registry.ts';
+import { electionSafety, messageEconomy } from '../../src/testkit/contract/raft.ts';
+import { logIsTrimmed } from '../../src/testkit/contract/replicated.ts';
 import { beyondCourse, goingOn } from '../../src/testkit/lab-test/checks.ts';
 import { PropertyViolated } from '../../src/testkit/lab-test/failure.ts';
 import type { LabTest } from '../../src/testkit/lab-test/lab-test.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { known } from '../../src/base/assert.ts';
-import { electionSafety } from '../../src/contract/raft.ts';
 import { replayOf } from '../../src/failures/explain/record-for.ts';
+import { electionSafety } from '../../src/testkit/contract/raft.ts';
 import { naming } from '../../src/testkit/lab-test/failure.ts';
 import type { RunFailure } from '../../src/testkit/lab-test/test-run.ts';
 import { worded } from '../../src/testkit/lab-test/worded.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { known } from '../../src/base/assert.ts';
-import { noDataRace, noUncaughtError } from '../../src/contract/all-labs.ts';
-import { atomicOutput, cleanAfterStraggler, cleanOutput } from '../../src/contract/mapreduce.ts';
-import { electionSafety } from '../../src/contract/raft.ts';
 import { parseToken } from '../../src/execution/token.ts';
+import { noDataRace, noUncaughtError } from '../../src/testkit/contract/all-labs.ts';
+import { atomicOutput, cleanAfterStraggler, cleanOutput } from '../../src/testkit/contract/mapreduce.ts';
+import { electionSafety } from '../../src/testkit/contract/raft.ts';
 import { NO_DATA_RACE } from '../../src/testkit/lab-test/data-races.ts';
 import { naming } from '../../src/testkit/lab-test/failure.ts';
 import type { LabTest } from '../../src/testkit/lab-test/lab-test.ts';

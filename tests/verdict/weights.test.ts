@@ -1,10 +1,10 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { LAB_BUGS } from '../../reference/planted-bugs/labs/index.ts';
 import { known } from '../../src/base/assert.ts';
-import type { Rule, Weights } from '../../src/contract/contract.ts';
-import { agreement, termMonotonic } from '../../src/contract/raft.ts';
-import { exactlyOnce } from '../../src/contract/services.ts';
+import type { Rule, Weights } from '../../src/base/contract.ts';
 import { definedTest } from '../../src/labs/registry.ts';
+import { agreement, termMonotonic } from '../../src/testkit/contract/raft.ts';
+import { exactlyOnce } from '../../src/testkit/contract/services.ts';
 import { judgeRun, type PlayRun } from '../../src/verdict/run-rulings.ts';
 import { byCoursePages } from '../by-course-pages.ts';
 import { runReference } from '../scenario/services/run-scenario.ts';

@@ -1,5 +1,5 @@
+import { isAmong } from '../../base/contract.ts';
 import { groupBy } from '../../base/group-by.ts';
-import { isAmong } from '../../contract/contract.ts';
 import { ruleWithId } from '../../labs/registry.ts';
 import { type ClassDocument, runsIn, type SubmissionGrade } from './class-document.ts';
 

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
-import { answerRequest } from '../../sandbox/sandboxed-script.ts';
+import { answerRequest } from '../../base/sandbox/sandboxed-script.ts';
 import type { ReadAnswer } from './read-in-sandbox.ts';
 import { readUpload, type Upload } from './read-upload.ts';
 import { unreadable } from './submission-files.ts';

@@ -4,7 +4,7 @@ import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
 import { machineTrouble } from '../../base/machine-trouble.ts';
 import { realPath } from '../../base/paths.ts';
-import type { Sandbox } from '../../sandbox/sandbox.ts';
+import type { Sandbox } from '../../base/sandbox/sandbox.ts';
 import { signsFor } from '../../submission/find-submission.ts';
 import type { Sign } from '../../submission/submission.ts';
 import { type LabEntry, withFoundations } from '../../testkit/lab-test/lab-entry.ts';

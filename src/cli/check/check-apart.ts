@@ -11,8 +11,8 @@ import {
   troubleIn,
 } from '../../base/machine-trouble.ts';
 import { packagePath } from '../../base/package-path.ts';
-import { watchProcess } from '../../sandbox/process-tree.ts';
-import { type Answer, resultOf } from '../../sandbox/sandboxed-script.ts';
+import { watchProcess } from '../../base/sandbox/process-tree.ts';
+import { type Answer, resultOf } from '../../base/sandbox/sandboxed-script.ts';
 import type { CheckFileOptions, Report } from './report.ts';
 
 export interface CheckQuestion {

@@ -1,7 +1,7 @@
 /** The process of `check-apart.ts`. Its result is null if an allocation fails. */
 import { known } from '../../base/assert.ts';
 import { isFailedAllocation } from '../../base/machine-trouble.ts';
-import { answerOf } from '../../sandbox/sandboxed-script.ts';
+import { answerOf } from '../../base/sandbox/sandboxed-script.ts';
 import type { CheckQuestion } from './check-apart.ts';
 import { reportOn } from './run-check.ts';
 

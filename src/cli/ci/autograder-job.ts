@@ -1,9 +1,9 @@
 import { EXIT } from '../../base/errors.ts';
 import { groupsOf } from '../../base/group-by.ts';
 import { printNotes } from '../../base/print-notes.ts';
+import { killEach, treeOf } from '../../base/sandbox/process-tree.ts';
 import type { Plan } from '../../plan/plan.ts';
 import type { ReportDocument } from '../../report/document.ts';
-import { killEach, treeOf } from '../../sandbox/process-tree.ts';
 import { failsTest, isSimulated } from '../../verdict/referee.ts';
 import { type FinishedRun, isPending, skippedResult } from '../../verdict/run-result.ts';
 

@@ -3,6 +3,7 @@ import { LabsError } from '../../base/errors.ts';
 import { filesBelow } from '../../base/files-below.ts';
 import { matchesGlobs } from '../../base/globs.ts';
 import { shownPath } from '../../base/paths.ts';
+import type { Sandbox } from '../../base/sandbox/sandbox.ts';
 import type { Executor } from '../../class/executors/executor.ts';
 import { lookInFolder } from '../../class/intake/class-code.ts';
 import { submissionAt } from '../../class/intake/find-submissions.ts';
@@ -18,7 +19,6 @@ import { passesAll, runSolution, solutionUnits, testsWithPoints } from '../../cl
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { entriesOf } from '../../labs/courses/course.ts';
 import { allowsCache } from '../../plan/allows-cache.ts';
-import type { Sandbox } from '../../sandbox/sandbox.ts';
 import { PrivateFolder } from '../../submission/private-folder.ts';
 import { packCoursePackages } from '../../submission/typescript/course-packages.ts';
 import { terminalSpinner } from '../spinner.ts';

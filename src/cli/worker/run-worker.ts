@@ -1,6 +1,8 @@
 import { EXIT, LabsError } from '../../base/errors.ts';
 import { labsVersion } from '../../base/labs-version.ts';
 import { noteNoEffect, printNotes } from '../../base/print-notes.ts';
+import { findSandbox } from '../../base/sandbox/find-sandbox.ts';
+import { limitsThatDiffer } from '../../base/sandbox/host-limits.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { temporaryFolder } from '../../base/temporary-folder.ts';
 import type { UnitResult } from '../../class/executors/executor.ts';
@@ -13,8 +15,6 @@ import { requireIsolation } from '../../execution/isolation.ts';
 import { machineFor } from '../../plan/machine-for.ts';
 import { machineWithClock } from '../../plan/open-config.ts';
 import { parseJobs } from '../../plan/parse-count.ts';
-import { findSandbox } from '../../sandbox/find-sandbox.ts';
-import { limitsThatDiffer } from '../../sandbox/host-limits.ts';
 import { chooseMachine } from '../../submission/go/go-test/machines.ts';
 import { warnOfOldNode } from '../node-support.ts';
 

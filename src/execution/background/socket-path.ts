@@ -7,7 +7,7 @@ import { buildId } from '../../base/build-id.ts';
 import { childEnvironment } from '../../base/child-environment.ts';
 import { orElse } from '../../base/or-else.ts';
 import { packagePath } from '../../base/package-path.ts';
-import { systemText } from '../../sandbox/process-tree.ts';
+import { systemText } from '../../base/sandbox/process-tree.ts';
 
 /** On macOS the path of a socket has at most so many bytes. */
 const PATH_BYTES_MAX = 103;

@@ -1,7 +1,7 @@
 import { HarnessBug } from '../../base/assert.ts';
 import { MachineTrouble } from '../../base/machine-trouble.ts';
+import type { Sandbox } from '../../base/sandbox/sandbox.ts';
 import type { Print, TestReport } from '../../harness/nodes/go/machine/test-reports.ts';
-import type { Sandbox } from '../../sandbox/sandbox.ts';
 import type { WorkerSource } from '../idle-workers.ts';
 import { type Exchange, WORKERS_MAX, type Worker, type WorkerDeath, WorkerProcess } from '../worker-process.ts';
 import { type BinaryEnd, type BinaryTask, type FromGoWorker, killed, type ToGoWorker } from './messages.ts';

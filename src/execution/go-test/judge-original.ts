@@ -1,9 +1,9 @@
 import type { LabsError } from '../../base/errors.ts';
 import { shownLine, shownText } from '../../base/shown-text.ts';
-import { courseTestPasses, itBuilds, noDataRace } from '../../contract/all-labs.ts';
 import { BLIND, type DataRace } from '../../harness/nodes/data-race.ts';
 import { type Complaint, framesOf, type Print } from '../../harness/nodes/go/machine/test-reports.ts';
 import { digestOf } from '../../submission/cache.ts';
+import { courseTestPasses, itBuilds, noDataRace } from '../../testkit/contract/all-labs.ts';
 import { describeAccess } from '../../testkit/lab-test/data-races.ts';
 import type { RulingName } from '../../testkit/lab-test/during-run.ts';
 import { explainDeath } from '../../testkit/lab-test/explain-death.ts';

@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
-import { promptReplication } from '../../contract/replicated.ts';
 import { placesIn } from '../../submission/stack-map.ts';
+import { promptReplication } from '../../testkit/contract/replicated.ts';
 import { type Action, recorded, toldOf } from '../../testkit/lab-test/actions/action.ts';
 import { describeHold } from '../../testkit/lab-test/describe-hold.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';

@@ -1,5 +1,5 @@
 import { uniqueBy } from '../../base/group-by.ts';
-import * as job from '../../contract/mapreduce.ts';
+import * as job from '../../testkit/contract/mapreduce.ts';
 import {
   applyOrder,
   commitNeedsMajority,
@@ -10,9 +10,9 @@ import {
   stateMachineSafety,
   termMonotonic,
   termStability,
-} from '../../contract/raft.ts';
-import { logIsTrimmed } from '../../contract/replicated.ts';
-import { replicasAgree } from '../../contract/rsm.ts';
+} from '../../testkit/contract/raft.ts';
+import { logIsTrimmed } from '../../testkit/contract/replicated.ts';
+import { replicasAgree } from '../../testkit/contract/rsm.ts';
 import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
 import type { Trail } from '../trail/trail.ts';
 import { callsKnownMethods } from './mapreduce/calls.ts';

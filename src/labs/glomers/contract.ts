@@ -1,5 +1,5 @@
-import { ALL_LABS } from '../../contract/all-labs.ts';
-import { Contract, type Rule } from '../../contract/contract.ts';
+import { Contract, type Rule } from '../../base/contract.ts';
+import { ALL_LABS } from '../../testkit/contract/all-labs.ts';
 
 export const GLOMERS: Contract = new Contract('glomers', 'Gossip Glomers', [ALL_LABS]);
 

@@ -1,5 +1,5 @@
+import type { Rule } from '../../base/contract.ts';
 import type { RandomStream } from '../../base/random.ts';
-import type { Rule } from '../../contract/contract.ts';
 import type { Body } from '../../testkit/lab-test/observed-run/maelstrom-message.ts';
 import type { Client, ClientScene, ReplyForms } from './client.ts';
 import type { Settings } from './settings.ts';

@@ -1,5 +1,5 @@
-import { Contract, type Rule } from '../../contract/contract.ts';
-import { SERVICES } from '../../contract/services.ts';
+import { Contract, type Rule } from '../../base/contract.ts';
+import { SERVICES } from '../../testkit/contract/services.ts';
 
 export const KVAPPEND: Contract = new Contract('kvappend', 'Key/value server of 2024', [SERVICES]);
 

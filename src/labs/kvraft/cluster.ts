@@ -1,7 +1,7 @@
 import type { KvOutput } from 'porcupine-ts';
 import type { KvInput } from '../../checker/kv-history.ts';
-import { linearizability } from '../../contract/services.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import { linearizability } from '../../testkit/contract/services.ts';
 import { expectLinearizable } from '../../testkit/key-value/expect-linearizable.ts';
 import { type ClerkRecords, KvClerk } from '../../testkit/key-value/kv-clerk.ts';
 import { ServiceGroup } from '../../testkit/key-value/service-group.ts';

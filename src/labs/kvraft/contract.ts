@@ -1,5 +1,5 @@
-import { Contract } from '../../contract/contract.ts';
-import { REPLICATED } from '../../contract/replicated.ts';
+import { Contract } from '../../base/contract.ts';
+import { REPLICATED } from '../../testkit/contract/replicated.ts';
 
 export const KVRAFT: Contract = new Contract('kvraft', 'Key/value service up to 2024', [REPLICATED]);
 

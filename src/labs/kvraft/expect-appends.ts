@@ -1,4 +1,4 @@
-import { durableWrites, exactlyOnce, linearizability } from '../../contract/services.ts';
+import { durableWrites, exactlyOnce, linearizability } from '../../testkit/contract/services.ts';
 import { kvEvidence } from '../../testkit/key-value/kv-evidence.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import type { KvCluster } from './cluster.ts';

@@ -1,4 +1,4 @@
-import { durableWrites } from '../../contract/services.ts';
+import { durableWrites } from '../../testkit/contract/services.ts';
 import { situation } from '../../testkit/fault-points/situation.ts';
 import { AROUND_CONFIRMATION } from '../../testkit/key-value/read-around-confirmation.ts';
 import type { ShortRuns } from '../../testkit/lab-test/lab-test.ts';

@@ -1,6 +1,6 @@
 import { known } from '../../base/assert.ts';
-import { progress } from '../../contract/replicated.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import { progress } from '../../testkit/contract/replicated.ts';
 import { asKeys, ODD_TEXTS } from '../../testkit/key-value/everyday-texts.ts';
 import type { KvClerk } from '../../testkit/key-value/kv-clerk.ts';
 import { expectSizes } from '../../testkit/key-value/sizes.ts';

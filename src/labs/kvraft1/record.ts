@@ -1,4 +1,4 @@
-import { KVRAFT1 } from '../../contract/kvraft1.ts';
+import { KVRAFT1 } from '../../testkit/contract/kvraft1.ts';
 import { serviceOffer } from '../../testkit/key-value/offers.ts';
 import type { LabRecord } from '../lab-record.ts';
 import { Kvraft1Cluster } from './cluster.ts';

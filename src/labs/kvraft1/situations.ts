@@ -1,6 +1,6 @@
-import { knownOutcome } from '../../contract/kvsrv.ts';
-import { linearizability } from '../../contract/services.ts';
 import type { World } from '../../harness/world.ts';
+import { knownOutcome } from '../../testkit/contract/kvsrv.ts';
+import { linearizability } from '../../testkit/contract/services.ts';
 import { situation } from '../../testkit/fault-points/situation.ts';
 import { Burst, keepBusy, splitAtRandom } from '../../testkit/key-value/keep-busy.ts';
 import { AROUND_CONFIRMATION } from '../../testkit/key-value/read-around-confirmation.ts';

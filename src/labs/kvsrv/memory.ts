@@ -1,5 +1,5 @@
-import { memoryless } from '../../contract/kvsrv.ts';
-import { everyCallReturns } from '../../contract/services.ts';
+import { memoryless } from '../../testkit/contract/kvsrv.ts';
+import { everyCallReturns } from '../../testkit/contract/services.ts';
 import type { KvsrvCluster } from './cluster.ts';
 
 export const CLERKS = 2_000;

@@ -1,12 +1,12 @@
 import { known } from '../../base/assert.ts';
+import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import {
   cleanOutput,
   exitWhenFinished,
   jobCompletion,
   processesExit,
   sequentialEquivalence,
-} from '../../contract/mapreduce.ts';
-import type { SimNode } from '../../harness/nodes/sim-node.ts';
+} from '../../testkit/contract/mapreduce.ts';
 import type { Sought } from '../../testkit/lab-test/observations/job-output.ts';
 import { TESTERS_FILES } from '../../testkit/lab-test/observations/output-files.ts';
 import { endsWithin } from '../../testkit/lab-test/within.ts';

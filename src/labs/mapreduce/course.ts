@@ -7,7 +7,7 @@ import {
   reExecution,
   runOnce,
   sequentialEquivalence,
-} from '../../contract/mapreduce.ts';
+} from '../../testkit/contract/mapreduce.ts';
 import { known, scenario, TestList } from '../../testkit/verbs.ts';
 import type { MapReduceCluster } from './cluster.ts';
 import { MAPREDUCE, MAPREDUCE_COURSE } from './lab.ts';

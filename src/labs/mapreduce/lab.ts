@@ -1,7 +1,7 @@
-import { parallelMaps, sequentialEquivalence } from '../../contract/mapreduce.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import type { ApplicationName } from '../../sdk/programs/applications.ts';
+import { parallelMaps, sequentialEquivalence } from '../../testkit/contract/mapreduce.ts';
 import type { Lab } from '../../testkit/lab-test/define-test.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import type { PreparedTest } from '../../testkit/lab-test/lab-test.ts';

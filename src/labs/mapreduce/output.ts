@@ -1,9 +1,9 @@
-import type { Rule } from '../../contract/contract.ts';
-import { oneReducePerKey, stableOutput } from '../../contract/mapreduce.ts';
+import type { Rule } from '../../base/contract.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
 import { parseFileOperation, type SharedFolder } from '../../harness/storage/file-operation.ts';
 import type { World } from '../../harness/world.ts';
+import { oneReducePerKey, stableOutput } from '../../testkit/contract/mapreduce.ts';
 import { evidence, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import type { FileChange } from '../../testkit/lab-test/observations/job-output.ts';
 import type { Difference, Moment } from '../../testkit/lab-test/observations/job-state.ts';

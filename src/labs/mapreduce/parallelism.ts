@@ -1,5 +1,5 @@
-import { parallelMaps, parallelReduces } from '../../contract/mapreduce.ts';
 import type { TaskKind } from '../../sdk/programs/worker.ts';
+import { parallelMaps, parallelReduces } from '../../testkit/contract/mapreduce.ts';
 import type { MapReduceCluster } from './cluster.ts';
 import type { TaskCall } from './task-log.ts';
 

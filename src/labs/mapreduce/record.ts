@@ -1,4 +1,4 @@
-import { MAPREDUCE } from '../../contract/mapreduce.ts';
+import { MAPREDUCE } from '../../testkit/contract/mapreduce.ts';
 import type { LabRecord } from '../lab-record.ts';
 import { EXIT_MS, JOB_MS } from './cluster.ts';
 import { tests as course } from './course.ts';

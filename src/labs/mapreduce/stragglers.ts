@@ -1,6 +1,6 @@
 // For tests that stall a worker until another one has redone its task.
 
-import { reExecution } from '../../contract/mapreduce.ts';
+import { reExecution } from '../../testkit/contract/mapreduce.ts';
 import { isOfLiveness } from '../../testkit/lab-test/hangs.ts';
 import type { MapReduceCluster } from './cluster.ts';
 import { REASSIGNED_MS } from './limits.ts';

@@ -1,11 +1,11 @@
 import { known } from '../../base/assert.ts';
-import { reduceAfterMaps, runOnce } from '../../contract/mapreduce.ts';
 import type { Rpc } from '../../harness/network/rpc.ts';
 import { ProtocolViolation } from '../../harness/nodes/protocol.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
 import type { World } from '../../harness/world.ts';
 import type { TaskKind } from '../../sdk/programs/worker.ts';
+import { reduceAfterMaps, runOnce } from '../../testkit/contract/mapreduce.ts';
 import { beyondCourse, type CheckKind, goingOn } from '../../testkit/lab-test/checks.ts';
 import { type Evidence, evidence, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import type { Task } from '../../testkit/lab-test/observations/job-state.ts';

@@ -1,4 +1,4 @@
-import { RSM } from '../../contract/rsm.ts';
+import { RSM } from '../../testkit/contract/rsm.ts';
 import type { LabRecord } from '../lab-record.ts';
 import { PROGRESS_MS } from './cluster.ts';
 import { tests as course } from './course.ts';

@@ -1,6 +1,6 @@
-import { ownResult, submissionsReturn } from '../../contract/rsm.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
+import { ownResult, submissionsReturn } from '../../testkit/contract/rsm.ts';
 import { background } from '../../testkit/lab-test/background.ts';
 import { evidence, type Sighting } from '../../testkit/lab-test/failure.ts';
 import type { LabTest, PreparedTest } from '../../testkit/lab-test/lab-test.ts';

@@ -1,6 +1,6 @@
-import { ownResult, replicasAgree, submissionsReturn } from '../../contract/rsm.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { CounterRequest } from '../../sdk/programs/rsm.ts';
+import { ownResult, replicasAgree, submissionsReturn } from '../../testkit/contract/rsm.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { asJson, namedCall } from '../../testkit/lab-test/observations/calls.ts';
 import { awaitAnswer } from '../../testkit/servers/await-answer.ts';

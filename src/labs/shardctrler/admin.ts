@@ -1,7 +1,13 @@
 import { known } from '../../base/assert.ts';
-import { exactlyOnce, exactPlacement, immutableHistory, membership, queryBeyond } from '../../contract/shardctrler.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Config } from '../../sdk/shardctrler.ts';
+import {
+  exactlyOnce,
+  exactPlacement,
+  immutableHistory,
+  membership,
+  queryBeyond,
+} from '../../testkit/contract/shardctrler.ts';
 import { beyondCourse } from '../../testkit/lab-test/checks.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import {

@@ -1,4 +1,6 @@
 import { known } from '../../base/assert.ts';
+import type { World } from '../../harness/world.ts';
+import type { Config } from '../../sdk/shardctrler.ts';
 import {
   exactlyOnce,
   exactPlacement,
@@ -6,9 +8,7 @@ import {
   immutableHistory,
   membership,
   queryBeyond,
-} from '../../contract/shardctrler.ts';
-import type { World } from '../../harness/world.ts';
-import type { Config } from '../../sdk/shardctrler.ts';
+} from '../../testkit/contract/shardctrler.ts';
 import { type Evidence, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { answerOf, type SeenChange } from '../../testkit/lab-test/observations/config-values.ts';
 import {

@@ -1,4 +1,7 @@
-import type { Rule } from '../../contract/contract.ts';
+import type { Rule } from '../../base/contract.ts';
+import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import type { World } from '../../harness/world.ts';
+import { type Config, SHARDS } from '../../sdk/shardctrler.ts';
 import {
   balance,
   everyShardServed,
@@ -7,10 +10,7 @@ import {
   immutableHistory,
   membership,
   minimalTransfer,
-} from '../../contract/shardctrler.ts';
-import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import type { World } from '../../harness/world.ts';
-import { type Config, SHARDS } from '../../sdk/shardctrler.ts';
+} from '../../testkit/contract/shardctrler.ts';
 import { goingOn } from '../../testkit/lab-test/checks.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { isWhole } from '../../testkit/lab-test/is-whole.ts';

@@ -1,12 +1,12 @@
-import { leaderElection } from '../../contract/raft.ts';
+import { SHARDS } from '../../sdk/shardctrler.ts';
+import { leaderElection } from '../../testkit/contract/raft.ts';
 import {
   exactPlacement,
   immutableHistory,
   membership,
   minimalTransfer,
   replicaAgreement,
-} from '../../contract/shardctrler.ts';
-import { SHARDS } from '../../sdk/shardctrler.ts';
+} from '../../testkit/contract/shardctrler.ts';
 import { crashAllFor, type SimNode, TestList } from '../../testkit/verbs.ts';
 import type { Admin } from './admin.ts';
 import { gidsOf } from './config-rules.ts';

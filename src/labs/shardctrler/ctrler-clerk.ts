@@ -1,7 +1,7 @@
-import { administration } from '../../contract/shardctrler.ts';
 import { NodeError, type SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import type { Config } from '../../sdk/shardctrler.ts';
+import { administration } from '../../testkit/contract/shardctrler.ts';
 import type { Action } from '../../testkit/lab-test/actions/action.ts';
 import { type Evidence, evidence, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { namedCall, showReturned } from '../../testkit/lab-test/observations/calls.ts';

@@ -1,5 +1,5 @@
-import { immutableHistory } from '../../contract/shardctrler.ts';
 import type { World } from '../../harness/world.ts';
+import { immutableHistory } from '../../testkit/contract/shardctrler.ts';
 import type { Lab, Scenario } from '../../testkit/lab-test/define-test.ts';
 import type { FinalPhase } from '../../testkit/lab-test/final-phase.ts';
 import { type Least, minimumsOf, requireMinimum } from '../../testkit/lab-test/require-minimum.ts';

@@ -1,5 +1,5 @@
-import { SHARDCTRLER } from '../../contract/shardctrler.ts';
 import { SHARDS } from '../../sdk/shardctrler.ts';
+import { SHARDCTRLER } from '../../testkit/contract/shardctrler.ts';
 import type { LabRecord } from '../lab-record.ts';
 import { tests as course } from './course.ts';
 import { SHARDCTRLER_ENTRY } from './entry.ts';

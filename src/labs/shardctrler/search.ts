@@ -1,8 +1,8 @@
 import { known } from '../../base/assert.ts';
-import { exactlyOnce, replicaAgreement } from '../../contract/shardctrler.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import { type Config, SHARDS } from '../../sdk/shardctrler.ts';
+import { exactlyOnce, replicaAgreement } from '../../testkit/contract/shardctrler.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import type { PreparedTest } from '../../testkit/lab-test/lab-test.ts';
 import { answerOf } from '../../testkit/lab-test/observations/config-values.ts';

@@ -1,4 +1,4 @@
-import { immutableHistory, minimalTransfer } from '../../contract/shardctrler.ts';
+import { immutableHistory, minimalTransfer } from '../../testkit/contract/shardctrler.ts';
 import { situation } from '../../testkit/fault-points/situation.ts';
 import type { ShortRuns } from '../../testkit/lab-test/lab-test.ts';
 import type { Admin } from './admin.ts';

@@ -1,12 +1,12 @@
 import { known } from '../../base/assert.ts';
+import type { Rule } from '../../base/contract.ts';
 import { KvHistory } from '../../checker/kv-history.ts';
-import type { Rule } from '../../contract/contract.ts';
-import { durableWrites, exactlyOnce, freshReads } from '../../contract/services.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import type { ShardKVClerkOptions } from '../../sdk/programs/clerk.ts';
 import type { ShardKVOptions } from '../../sdk/programs/kvserver.ts';
 import type { Config } from '../../sdk/shardctrler.ts';
+import { durableWrites, exactlyOnce, freshReads } from '../../testkit/contract/services.ts';
 import { expectLinearizable } from '../../testkit/key-value/expect-linearizable.ts';
 import { expectSoon } from '../../testkit/key-value/expect-soon.ts';
 import { KvClerk } from '../../testkit/key-value/kv-clerk.ts';

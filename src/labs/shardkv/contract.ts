@@ -1,6 +1,6 @@
-import { Contract, type Rule } from '../../contract/contract.ts';
-import { SHARDCTRLER } from '../../contract/shardctrler.ts';
-import { SHARDING } from '../../contract/sharding.ts';
+import { Contract, type Rule } from '../../base/contract.ts';
+import { SHARDCTRLER } from '../../testkit/contract/shardctrler.ts';
+import { SHARDING } from '../../testkit/contract/sharding.ts';
 import { KVRAFT } from '../kvraft/contract.ts';
 
 export const SHARDKV: Contract = new Contract('shardkv', 'Sharded service up to 2024', [SHARDING, KVRAFT, SHARDCTRLER]);

@@ -1,5 +1,5 @@
-import { durableWrites, linearizability } from '../../contract/services.ts';
-import { shardDeletion, shardsAreSpread, unaffectedShards } from '../../contract/sharding.ts';
+import { durableWrites, linearizability } from '../../testkit/contract/services.ts';
+import { shardDeletion, shardsAreSpread, unaffectedShards } from '../../testkit/contract/sharding.ts';
 import { background, expectSizes, TestList, within } from '../../testkit/verbs.ts';
 import { appendToOwnKey, ClientLoad, type Step } from './client-load.ts';
 import { read, type ShardKvCluster } from './cluster.ts';

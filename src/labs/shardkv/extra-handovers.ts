@@ -1,5 +1,5 @@
-import { durableWrites, exactlyOnce, freshReads, linearizability } from '../../contract/services.ts';
 import { key2shard } from '../../sdk/shardkv.ts';
+import { durableWrites, exactlyOnce, freshReads, linearizability } from '../../testkit/contract/services.ts';
 import { background, deafen, type LinkQuality, perRound, TestList, within } from '../../testkit/verbs.ts';
 import { appendToOwnKey, ClientLoad } from './client-load.ts';
 import { GIDS, type Gid } from './cluster.ts';

@@ -1,4 +1,4 @@
-import type { Rule } from '../../contract/contract.ts';
+import type { Rule } from '../../base/contract.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { key2shard } from '../../sdk/shardkv.ts';
 import type { KvClerk } from '../../testkit/key-value/kv-clerk.ts';

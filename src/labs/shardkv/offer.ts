@@ -1,6 +1,6 @@
 import { known } from '../../base/assert.ts';
-import { administration } from '../../contract/shardctrler.ts';
 import { key2shard } from '../../sdk/shardkv.ts';
+import { administration } from '../../testkit/contract/shardctrler.ts';
 import { waitingCall } from '../../testkit/lab-test/observations/observation.ts';
 import { lagOfGroups } from '../../testkit/servers/lag.ts';
 import { type Offer, withStore } from '../../testkit/servers/playground.ts';

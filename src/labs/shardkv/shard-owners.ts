@@ -1,9 +1,9 @@
 import type { KvHistory } from '../../checker/kv-history.ts';
-import { shardsAreSpread } from '../../contract/sharding.ts';
 import type { Rpc } from '../../harness/network/rpc.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
 import { key2shard } from '../../sdk/shardkv.ts';
+import { shardsAreSpread } from '../../testkit/contract/sharding.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 
 /** The activity of a clerk since its last operation returned. */

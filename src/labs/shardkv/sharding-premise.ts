@@ -1,8 +1,8 @@
 import { known } from '../../base/assert.ts';
-import { shardsAreSpread } from '../../contract/sharding.ts';
 import type { Rpc } from '../../harness/network/rpc.ts';
 import type { Observer } from '../../harness/observer.ts';
 import { key2shard } from '../../sdk/shardkv.ts';
+import { shardsAreSpread } from '../../testkit/contract/sharding.ts';
 import type { FinalPhase } from '../../testkit/lab-test/final-phase.ts';
 import { cut } from '../../testkit/lab-test/observations/queries.ts';
 import type { Gid, ShardKvCluster } from './cluster.ts';

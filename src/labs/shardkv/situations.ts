@@ -1,6 +1,6 @@
-import { durableWrites, linearizability } from '../../contract/services.ts';
-import { shardsAreSpread } from '../../contract/sharding.ts';
 import { key2shard } from '../../sdk/shardkv.ts';
+import { durableWrites, linearizability } from '../../testkit/contract/services.ts';
+import { shardsAreSpread } from '../../testkit/contract/sharding.ts';
 import { situation } from '../../testkit/fault-points/situation.ts';
 import { asKeys, EVERYDAY_TEXTS, ODD_TEXTS } from '../../testkit/key-value/everyday-texts.ts';
 import { background } from '../../testkit/lab-test/background.ts';

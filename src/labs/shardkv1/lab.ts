@@ -1,4 +1,4 @@
-import { controllerFailure, groupShutdown } from '../../contract/shardkv1.ts';
+import { controllerFailure, groupShutdown } from '../../testkit/contract/shardkv1.ts';
 import { readWithoutMinorities } from '../../testkit/key-value/read-without-minorities.ts';
 import { withFurtherChecks } from '../../testkit/lab-test/checks.ts';
 import type { Lab, Scenario } from '../../testkit/lab-test/define-test.ts';

@@ -1,5 +1,5 @@
-import { SHARDKV1 } from '../../contract/shardkv1.ts';
 import { SHARDS } from '../../sdk/shardkv1.ts';
+import { SHARDKV1 } from '../../testkit/contract/shardkv1.ts';
 import type { LabRecord } from '../lab-record.ts';
 import { CHANGE_MS } from './cluster.ts';
 import { tests as concurrentCourse } from './concurrent/course.ts';

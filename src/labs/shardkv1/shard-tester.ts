@@ -1,7 +1,7 @@
 import { known } from '../../base/assert.ts';
-import { shardsAreSpread } from '../../contract/sharding.ts';
-import { changesEnd, configChanges } from '../../contract/shardkv1.ts';
 import { key2shard, type ShardConfig } from '../../sdk/shardkv1.ts';
+import { shardsAreSpread } from '../../testkit/contract/sharding.ts';
+import { changesEnd, configChanges } from '../../testkit/contract/shardkv1.ts';
 import { failGet, type VersionedClerk } from '../../testkit/key-value/versioned/versioned-clerk.ts';
 import { background } from '../../testkit/lab-test/background.ts';
 import { asFurtherCheck, beyondCourse } from '../../testkit/lab-test/checks.ts';

@@ -6,8 +6,7 @@ import { LabsError } from '../../base/errors.ts';
 import { lackedMemory } from '../../base/machine-trouble.ts';
 import { packagePath } from '../../base/package-path.ts';
 import { shownPath } from '../../base/paths.ts';
-import { shownText } from '../../base/shown-text.ts';
-import { findSandbox } from '../../sandbox/find-sandbox.ts';
+import { findSandbox } from '../../base/sandbox/find-sandbox.ts';
 import {
   type ChildCommand,
   type ChildLimits,
@@ -15,8 +14,9 @@ import {
   programCommand,
   type Sandbox,
   signalBehind,
-} from '../../sandbox/sandbox.ts';
-import { scriptProgram } from '../../sandbox/sandboxed-script.ts';
+} from '../../base/sandbox/sandbox.ts';
+import { scriptProgram } from '../../base/sandbox/sandboxed-script.ts';
+import { shownText } from '../../base/shown-text.ts';
 import { isDeclarable } from '../../scenarios/declaration.ts';
 import { CHILD_SCRIPT } from '../../scenarios/realms/turns.ts';
 import type { ScenarioOptions } from '../../sdk/scenario.ts';

@@ -1,5 +1,5 @@
 import { known } from '../../base/assert.ts';
-import type { Rule } from '../../contract/contract.ts';
+import type { Rule } from '../../base/contract.ts';
 import type { Random } from '../../sdk/lab.ts';
 import { goingOn } from '../../testkit/lab-test/checks.ts';
 import type { Evidence } from '../../testkit/lab-test/failure.ts';

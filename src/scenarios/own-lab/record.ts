@@ -1,10 +1,10 @@
 import { known } from '../../base/assert.ts';
+import { Contract, type Rule } from '../../base/contract.ts';
 import { groupsOf } from '../../base/group-by.ts';
-import { Contract, type Rule } from '../../contract/contract.ts';
-import { NETWORK } from '../../contract/network.ts';
-import { RAFT } from '../../contract/raft.ts';
 import type { LabRecord } from '../../labs/lab-record.ts';
 import type { LabRule } from '../../sdk/lab.ts';
+import { NETWORK } from '../../testkit/contract/network.ts';
+import { RAFT } from '../../testkit/contract/raft.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import type { DeclaredLab, ScenarioFile } from '../../testkit/lab-test/user-scenario.ts';
 import { scriptedTest } from '../scripted-test.ts';

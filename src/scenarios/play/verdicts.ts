@@ -1,7 +1,7 @@
-import { scenarioPasses } from '../../contract/all-labs.ts';
-import type { Property, Rule } from '../../contract/contract.ts';
+import type { Property, Rule } from '../../base/contract.ts';
 import { delaysMessages } from '../../harness/holds.ts';
 import type { World } from '../../harness/world.ts';
+import { scenarioPasses } from '../../testkit/contract/all-labs.ts';
 import { type Evidence, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { isOfLiveness } from '../../testkit/lab-test/hangs.ts';
 import { END_THE_FAULT, Inconclusive, type Reason } from '../../testkit/lab-test/inconclusive.ts';

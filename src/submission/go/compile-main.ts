@@ -1,5 +1,5 @@
 /** The program that compiles one lab's program of a submission in Go in a sandbox. */
-import { answerRequest } from '../../sandbox/sandboxed-script.ts';
+import { answerRequest } from '../../base/sandbox/sandboxed-script.ts';
 import { requireOrdinaryFiles } from '../ordinary-files.ts';
 import { compileGo } from './compile.ts';
 import type { CompileRequest } from './compile-request.ts';

@@ -1,7 +1,7 @@
 import { copyFileSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
-import type { Sandbox } from '../../sandbox/sandbox.ts';
+import type { Sandbox } from '../../base/sandbox/sandbox.ts';
 import { addToCachedFolder, digestOf, findCached, openCachedFolder, writeCached } from '../cache.ts';
 import { moduleName } from '../glomers/go-module.ts';
 import { GROUPS, markUsed } from '../prune-cache.ts';

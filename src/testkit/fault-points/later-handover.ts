@@ -1,5 +1,5 @@
-import { linearizability } from '../../contract/services.ts';
 import type { Rpc } from '../../harness/network/rpc.ts';
+import { linearizability } from '../contract/services.ts';
 import type { Reader } from '../key-value/read-without-minorities.ts';
 import type { ShortRuns } from '../lab-test/lab-test.ts';
 import type { SentRequest } from '../search/stale-requests.ts';

@@ -1,4 +1,4 @@
-import { logIsTrimmed } from '../../contract/replicated.ts';
+import { logIsTrimmed } from '../contract/replicated.ts';
 import type { Reader } from '../key-value/read-without-minorities.ts';
 import { expectSizes, isTrimmed } from '../key-value/sizes.ts';
 import type { ShortRuns } from '../lab-test/lab-test.ts';

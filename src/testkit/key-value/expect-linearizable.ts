@@ -1,10 +1,10 @@
 import { checkOperations, kvModel } from 'porcupine-ts';
 import { known } from '../../base/assert.ts';
+import type { Rule } from '../../base/contract.ts';
 import { checkLinearizable, type NotLinearizable } from '../../checker/check-linearizable.ts';
 import type { KvOperation } from '../../checker/kv-history.ts';
 import { endOf, precedes, wrongRead } from '../../checker/wrong-read.ts';
-import type { Rule } from '../../contract/contract.ts';
-import { durableWrites, exactlyOnce, freshReads, linearizability, wholeValues } from '../../contract/services.ts';
+import { durableWrites, exactlyOnce, freshReads, linearizability, wholeValues } from '../contract/services.ts';
 import { PropertyViolated } from '../lab-test/failure.ts';
 import { Inconclusive } from '../lab-test/inconclusive.ts';
 import { anomalyIn } from '../lab-test/observations/anomalies.ts';

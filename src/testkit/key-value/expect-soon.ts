@@ -1,5 +1,5 @@
+import type { Rule } from '../../base/contract.ts';
 import type { PendingCall } from '../../checker/kv-history.ts';
-import type { Rule } from '../../contract/contract.ts';
 import type { World } from '../../harness/world.ts';
 import { PropertyViolated } from '../lab-test/failure.ts';
 import { timedOut } from '../lab-test/hangs.ts';

@@ -1,9 +1,9 @@
-import { everyCallReturns, serverHasTheData } from '../../contract/services.ts';
 import type { LinkQuality } from '../../harness/faults/link-faults.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
 import type { World } from '../../harness/world.ts';
 import type { KvsrvClerkOptions } from '../../sdk/programs/clerk.ts';
+import { everyCallReturns, serverHasTheData } from '../contract/services.ts';
 import { observingBeyondCourse } from '../lab-test/checks.ts';
 import { evidence, PropertyViolated } from '../lab-test/failure.ts';
 import { AnswerLog } from '../servers/answer-log.ts';

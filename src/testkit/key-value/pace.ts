@@ -1,5 +1,5 @@
-import { promptReplication } from '../../contract/replicated.ts';
 import { LABRPC } from '../../harness/network/profile.ts';
+import { promptReplication } from '../contract/replicated.ts';
 import { type SeenPace, showPace } from '../lab-test/actions/services.ts';
 import { type Evidence, evidence } from '../lab-test/failure.ts';
 import type { Lag } from '../lab-test/lab-test.ts';

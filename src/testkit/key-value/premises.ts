@@ -1,4 +1,4 @@
-import { noMinorityProgress, snapshotsAreTaken } from '../../contract/replicated.ts';
+import { noMinorityProgress, snapshotsAreTaken } from '../contract/replicated.ts';
 import { background } from '../lab-test/background.ts';
 import type { FinalPhase } from '../lab-test/final-phase.ts';
 import { within } from '../lab-test/within.ts';

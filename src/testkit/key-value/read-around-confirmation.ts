@@ -1,4 +1,4 @@
-import { freshReads } from '../../contract/services.ts';
+import { freshReads } from '../contract/services.ts';
 import { background } from '../lab-test/background.ts';
 import { type AnyGroup, ELECTION_MS } from './service-group.ts';
 

@@ -1,7 +1,7 @@
 import type { KvHistory } from '../../checker/kv-history.ts';
-import { wholeValues } from '../../contract/services.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
+import { wholeValues } from '../contract/services.ts';
 import { PropertyViolated } from '../lab-test/failure.ts';
 import { argsOf } from '../lab-test/observations/anomalies.ts';
 import { namedCall, RESULT_FORMS } from '../lab-test/observations/calls.ts';

@@ -1,9 +1,9 @@
 import { KvHistory } from '../../checker/kv-history.ts';
-import { progress } from '../../contract/replicated.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import type { ClerkOptions } from '../../sdk/programs/clerk.ts';
 import type { KVServerOptions } from '../../sdk/programs/kvserver.ts';
+import { progress } from '../contract/replicated.ts';
 import { observingBeyondCourse } from '../lab-test/checks.ts';
 import { AnswerLog } from '../servers/answer-log.ts';
 import { idsOf } from '../servers/cluster.ts';

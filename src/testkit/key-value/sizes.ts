@@ -1,7 +1,7 @@
-import type { Rule } from '../../contract/contract.ts';
-import { logIsTrimmed, smallSnapshots, snapshotsOnlyWhenAsked } from '../../contract/replicated.ts';
+import type { Rule } from '../../base/contract.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
+import { logIsTrimmed, smallSnapshots, snapshotsOnlyWhenAsked } from '../contract/replicated.ts';
 import { goingOn } from '../lab-test/checks.ts';
 import { PropertyViolated } from '../lab-test/failure.ts';
 

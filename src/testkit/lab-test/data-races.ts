@@ -1,11 +1,11 @@
 import { known } from '../../base/assert.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { showNumber } from '../../base/show-number.ts';
-import { noDataRace } from '../../contract/all-labs.ts';
 import type { RacingAccess } from '../../harness/nodes/data-race.ts';
 import type { Hold } from '../../harness/nodes/hold.ts';
 import type { Moment, RaceLog, SeenRace } from '../../harness/race-log.ts';
 import type { Variation } from '../../harness/variation.ts';
+import { noDataRace } from '../contract/all-labs.ts';
 import type { Action } from './actions/action.ts';
 import { type Evidence, evidence, naming } from './failure.ts';
 import { counts } from './finding.ts';

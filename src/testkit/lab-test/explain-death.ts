@@ -1,5 +1,5 @@
-import { memorySuffices, processStays, runsEnd, stepsEnd } from '../../contract/all-labs.ts';
 import type { Death } from '../../harness/nodes/process/nodes-died.ts';
+import { memorySuffices, processStays, runsEnd, stepsEnd } from '../contract/all-labs.ts';
 import { type Busy, describeBusy } from './describe-busy.ts';
 import { naming } from './failure.ts';
 import type { LabTest } from './lab-test.ts';

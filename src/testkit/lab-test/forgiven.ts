@@ -1,7 +1,7 @@
 import { shownLine } from '../../base/shown-text.ts';
-import { noSharedVariables, originalHandout } from '../../contract/all-labs.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
+import { noSharedVariables, originalHandout } from '../contract/all-labs.ts';
 import { placeOf } from './explain-end.ts';
 import { naming } from './failure.ts';
 import type { Finding } from './test-run.ts';

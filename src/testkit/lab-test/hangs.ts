@@ -1,8 +1,8 @@
-import { unreliableNetwork } from '../../contract/network.ts';
-import { agreement } from '../../contract/raft.ts';
 import { endObstacles, type Obstacle, obstaclesIn } from '../../harness/obstacles/obstacles.ts';
 import { BudgetExceeded } from '../../harness/simulation/budget.ts';
 import type { World } from '../../harness/world.ts';
+import { unreliableNetwork } from '../contract/network.ts';
+import { agreement } from '../contract/raft.ts';
 import { PropertyViolated } from './failure.ts';
 import type { FinalPhase } from './final-phase.ts';
 import type { LabTest, ProgressUnder } from './lab-test.ts';

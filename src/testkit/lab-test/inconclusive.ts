@@ -1,6 +1,6 @@
+import type { Property } from '../../base/contract.ts';
 import { showNumber, showTimes } from '../../base/show-number.ts';
 import { type Valued, wordsIn } from '../../base/wording-table.ts';
-import type { Property } from '../../contract/contract.ts';
 import type { RulingName } from './during-run.ts';
 import { type Evidence, type FailureDetails, type WordedDetails, withWords } from './failure.ts';
 import type { NodeName, Words } from './observations/kind.ts';

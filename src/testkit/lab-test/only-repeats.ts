@@ -1,4 +1,4 @@
-import type { Property } from '../../contract/contract.ts';
+import type { Property } from '../../base/contract.ts';
 import type { Series } from '../../harness/repeats.ts';
 import { abbreviate } from '../../harness/trace/abbreviate.ts';
 import { evidence } from './failure.ts';

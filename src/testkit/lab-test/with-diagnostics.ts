@@ -1,7 +1,7 @@
-import { noDeadlock } from '../../contract/all-labs.ts';
 import { type Diagnostic, NAN_DELAY } from '../../harness/nodes/diagnostic.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
+import { noDeadlock } from '../contract/all-labs.ts';
 import { naming } from './failure.ts';
 import type { HeldUp } from './lab-test.ts';
 import { endedBy } from './observations/endings.ts';

@@ -1,9 +1,9 @@
 import { known } from '../../base/assert.ts';
-import { applyOrder, stateMachineSafety } from '../../contract/raft.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
 import { abbreviate } from '../../harness/trace/abbreviate.ts';
 import type { SnapshotSighting } from '../../sdk/programs/observe-raft.ts';
+import { applyOrder, stateMachineSafety } from '../contract/raft.ts';
 import type { Action } from '../lab-test/actions/action.ts';
 import { type Clock, type Evidence, evidence, PropertyViolated, type Sighting } from '../lab-test/failure.ts';
 import type { Observation } from '../lab-test/observations/observation.ts';

@@ -1,6 +1,6 @@
-import { commitBeforeReply } from '../../contract/replicated.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
+import { commitBeforeReply } from '../contract/replicated.ts';
 import { type Clock, evidence, PropertyViolated } from '../lab-test/failure.ts';
 import { cut } from '../lab-test/observations/queries.ts';
 import type { AppliedLog } from './applied-log.ts';

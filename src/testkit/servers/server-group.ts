@@ -1,10 +1,10 @@
-import type { Rule } from '../../contract/contract.ts';
-import { electionSafety, leaderElection } from '../../contract/raft.ts';
+import type { Rule } from '../../base/contract.ts';
 import { isPoor, type Link, USUAL_QUALITY } from '../../harness/network/link.ts';
 import { NodeError, type SimNode } from '../../harness/nodes/sim-node.ts';
 import { isPaused, majorityOf } from '../../harness/obstacles/majority.ts';
 import type { World } from '../../harness/world.ts';
 import type { RaftState } from '../../sdk/raft.ts';
+import { electionSafety, leaderElection } from '../contract/raft.ts';
 import { observingBeyondCourse } from '../lab-test/checks.ts';
 import { isWhole } from '../lab-test/is-whole.ts';
 import type { Observation } from '../lab-test/observations/observation.ts';

@@ -1,5 +1,5 @@
-import { replication } from '../../contract/replicated.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import { replication } from '../contract/replicated.ts';
 import type { FinalPhase } from '../lab-test/final-phase.ts';
 import type { Cluster } from './cluster.ts';
 import { repair, type ServerGroup } from './server-group.ts';

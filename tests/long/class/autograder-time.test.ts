@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { appendFileSync, cpSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { killTree } from '../../../src/sandbox/process-tree.ts';
+import { killTree } from '../../../src/base/sandbox/process-tree.ts';
 import { whyNoNativeMachine } from '../../../src/submission/go/go-test/machines.ts';
 import { folderWithLabs } from '../../cli/labs.ts';
 import { type Desk, HAS_SANDBOX } from '../../desk.ts';

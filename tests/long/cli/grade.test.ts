@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { findSandbox } from '../../../src/sandbox/find-sandbox.ts';
+import { findSandbox } from '../../../src/base/sandbox/find-sandbox.ts';
 import { buggyMembers, correctMembers, writeClass } from '../../class.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { gradesIn } from '../../hostile/thieves.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { findSandbox } from '../../../src/sandbox/find-sandbox.ts';
+import { findSandbox } from '../../../src/base/sandbox/find-sandbox.ts';
 import { type CliRun, folderWith, startLabs, withoutNotes } from '../../cli/labs.ts';
 import { buggyReference, commitsOldTerms, votesTwice } from '../../scenario/search/buggy.ts';
 

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { EDITION } from '../../../src/base/edition.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { findSandbox } from '../../../src/sandbox/find-sandbox.ts';
+import { findSandbox } from '../../../src/base/sandbox/find-sandbox.ts';
 import { folderWith } from '../../cli/labs.ts';
 
 const { sandbox } = findSandbox();

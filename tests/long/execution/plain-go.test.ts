@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
+import { findSandbox } from '../../../src/base/sandbox/find-sandbox.ts';
 import { OriginalRunner } from '../../../src/execution/go-test/original-runner.ts';
 import { runInPackage } from '../../../src/execution/go-test/package-runs.ts';
-import { findSandbox } from '../../../src/sandbox/find-sandbox.ts';
 import { whyNoNativeMachine } from '../../../src/submission/go/go-test/machines.ts';
 import { Originals } from '../../../src/submission/go/go-test/originals.ts';
 import { labs } from '../../cli/labs.ts';

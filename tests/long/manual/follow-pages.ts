@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { findSandbox } from '../../../src/sandbox/find-sandbox.ts';
+import { findSandbox } from '../../../src/base/sandbox/find-sandbox.ts';
 import { hasChromium } from '../../chromium.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { draw } from './draw.ts';

@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { beforeAll, expect, it } from 'vitest';
 import { labsVersion } from '../../../src/base/labs-version.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { findSandbox } from '../../../src/sandbox/find-sandbox.ts';
+import { findSandbox } from '../../../src/base/sandbox/find-sandbox.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { documented, installation } from '../../installation.ts';
 

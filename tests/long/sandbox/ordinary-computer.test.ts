@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
+import { findSandbox } from '../../../src/base/sandbox/find-sandbox.ts';
+import { killEach, systemText, treeOf } from '../../../src/base/sandbox/process-tree.ts';
 import { OriginalRunner } from '../../../src/execution/go-test/original-runner.ts';
-import { findSandbox } from '../../../src/sandbox/find-sandbox.ts';
-import { killEach, systemText, treeOf } from '../../../src/sandbox/process-tree.ts';
 import { whyNoNativeMachine } from '../../../src/submission/go/go-test/machines.ts';
 import { Originals } from '../../../src/submission/go/go-test/originals.ts';
 import { hasGo } from '../../go/has-go.ts';

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { cpuTimeMs, queuedTimeMs } from '../../../src/sandbox/process-tree.ts';
+import { cpuTimeMs, queuedTimeMs } from '../../../src/base/sandbox/process-tree.ts';
 
 const WORK_MS = 300;
 const WORK = `const end = process.cpuUsage().user + ${WORK_MS * 1_000}; while (process.cpuUsage().user < end);`;

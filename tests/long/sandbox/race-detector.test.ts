@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
+import { findSandbox } from '../../../src/base/sandbox/find-sandbox.ts';
 import { OriginalRunner } from '../../../src/execution/go-test/original-runner.ts';
-import { findSandbox } from '../../../src/sandbox/find-sandbox.ts';
 import { Originals } from '../../../src/submission/go/go-test/originals.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { MACHINES } from '../../go/machines.ts';

@@ -2,9 +2,9 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { findSandbox } from '../../../src/sandbox/find-sandbox.ts';
-import { runProgram } from '../../../src/sandbox/run-program.ts';
-import type { Mount, SandboxedProgram } from '../../../src/sandbox/sandbox.ts';
+import { findSandbox } from '../../../src/base/sandbox/find-sandbox.ts';
+import { runProgram } from '../../../src/base/sandbox/run-program.ts';
+import type { Mount, SandboxedProgram } from '../../../src/base/sandbox/sandbox.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
 

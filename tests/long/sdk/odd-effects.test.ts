@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { findSandbox } from '../../../src/sandbox/find-sandbox.ts';
+import { findSandbox } from '../../../src/base/sandbox/find-sandbox.ts';
 import { changedReference, resultIn } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { testOnlyPorts } from '../../go/only-ports.ts';

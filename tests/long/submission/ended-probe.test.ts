@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { treeOf } from '../../../src/sandbox/process-tree.ts';
+import { treeOf } from '../../../src/base/sandbox/process-tree.ts';
 import { whyNoNativeMachine } from '../../../src/submission/go/go-test/machines.ts';
 import { orNothing } from '../../../src/submission/or-nothing.ts';
 import { folderWith, startLabs } from '../../cli/labs.ts';

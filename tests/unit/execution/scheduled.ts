@@ -1,12 +1,12 @@
 import { expect } from 'vitest';
 import { known } from '../../../src/base/assert.ts';
-import { courseTestPasses } from '../../../src/contract/all-labs.ts';
 import { planRuns } from '../../../src/execution/plan.ts';
 import type { ScheduleRules } from '../../../src/execution/schedule/rules.ts';
 import { type Schedule, schedule } from '../../../src/execution/schedule/schedule.ts';
 import { withSearchRuns } from '../../../src/execution/search/search-runs.ts';
 import { unbuiltRun } from '../../../src/execution/unbuilt-run.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
+import { courseTestPasses } from '../../../src/testkit/contract/all-labs.ts';
 import type { MachineName } from '../../../src/testkit/lab-test/original.ts';
 import type { RunFailure } from '../../../src/testkit/lab-test/test-run.ts';
 import { EMPTY_RUN, type FinishedRun, type PlannedRun, type RunResult } from '../../../src/verdict/run-result.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { bubblewrapRemedy } from '../../../src/sandbox/find-sandbox.ts';
+import { bubblewrapRemedy } from '../../../src/base/sandbox/find-sandbox.ts';
 
 test.each([
   [

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { linearizability } from '../../../src/contract/services.ts';
+import { linearizability } from '../../../src/testkit/contract/services.ts';
 import { Inconclusive } from '../../../src/testkit/lab-test/inconclusive.ts';
 
 const assertion = { kind: 'assertion', message: 'two leaders', expected: 'one', actual: 'two' };

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { progress } from '../../../src/contract/replicated.ts';
-import { linearizability } from '../../../src/contract/services.ts';
 import type { Host } from '../../../src/harness/nodes/host.ts';
 import { KVRAFT_ENTRY } from '../../../src/labs/kvraft/entry.ts';
+import { progress } from '../../../src/testkit/contract/replicated.ts';
+import { linearizability } from '../../../src/testkit/contract/services.ts';
 import { PropertyViolated } from '../../../src/testkit/lab-test/failure.ts';
 import { Inconclusive } from '../../../src/testkit/lab-test/inconclusive.ts';
 import { runTest } from '../../../src/testkit/lab-test/run-test.ts';

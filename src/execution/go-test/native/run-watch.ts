@@ -1,5 +1,5 @@
 import { availableParallelism } from 'node:os';
-import { isAsleep, type ThreadTime, threadTimes, type Usage, usageOf } from '../../../sandbox/process-tree.ts';
+import { isAsleep, type ThreadTime, threadTimes, type Usage, usageOf } from '../../../base/sandbox/process-tree.ts';
 import type { CoreWait } from '../core-waits.ts';
 import { type BinaryEnd, type BinaryRun, CAPACITY } from '../messages.ts';
 import type { HeardRun } from './heard-run.ts';

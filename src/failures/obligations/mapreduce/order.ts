@@ -1,5 +1,5 @@
-import { exitWhenFinished } from '../../../contract/mapreduce.ts';
 import { OUTCOME } from '../../../harness/nodes/variables/line-log.ts';
+import { exitWhenFinished } from '../../../testkit/contract/mapreduce.ts';
 import type { Action } from '../../../testkit/lab-test/actions/action.ts';
 import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedMessage } from '../../../testkit/lab-test/observed-run/run-record.ts';

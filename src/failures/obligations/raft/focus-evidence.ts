@@ -1,4 +1,4 @@
-import { applyOrder, persistBeforeReply, startContract, stateMachineSafety } from '../../../contract/raft.ts';
+import { applyOrder, persistBeforeReply, startContract, stateMachineSafety } from '../../../testkit/contract/raft.ts';
 import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { raftCalls } from '../../record/raft-calls.ts';

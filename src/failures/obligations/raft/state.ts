@@ -1,5 +1,5 @@
-import { durability } from '../../../contract/raft.ts';
 import { showPath } from '../../../harness/nodes/variables/value.ts';
+import { durability } from '../../../testkit/contract/raft.ts';
 import type { Action } from '../../../testkit/lab-test/actions/action.ts';
 import { isSeenLeader, type RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';

@@ -5,7 +5,7 @@ import {
   onlyLeadersSend,
   termMonotonic,
   voteOnce,
-} from '../../../contract/raft.ts';
+} from '../../../testkit/contract/raft.ts';
 import type { Action } from '../../../testkit/lab-test/actions/action.ts';
 import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';

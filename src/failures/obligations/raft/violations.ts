@@ -1,4 +1,4 @@
-import type { Rule } from '../../../contract/contract.ts';
+import type { Rule } from '../../../base/contract.ts';
 import {
   applyOrder,
   commitNeedsMajority,
@@ -6,7 +6,7 @@ import {
   leaderCompleteness,
   leaderNeedsMajority,
   stateMachineSafety,
-} from '../../../contract/raft.ts';
+} from '../../../testkit/contract/raft.ts';
 import type { Action } from '../../../testkit/lab-test/actions/action.ts';
 import type { Evidence } from '../../../testkit/lab-test/failure.ts';
 import { isSeenLeader, type RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';

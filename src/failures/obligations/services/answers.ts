@@ -1,4 +1,4 @@
-import { freshReads } from '../../../contract/services.ts';
+import { freshReads } from '../../../testkit/contract/services.ts';
 import type { Action } from '../../../testkit/lab-test/actions/action.ts';
 import { toldOf } from '../../../testkit/lab-test/actions/action.ts';
 import { shorten } from '../../record/describe-step.ts';

@@ -1,4 +1,4 @@
-import { exactlyOnce } from '../../../contract/services.ts';
+import { exactlyOnce } from '../../../testkit/contract/services.ts';
 import type { Action } from '../../../testkit/lab-test/actions/action.ts';
 import type { Json, RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import { field } from '../../record/describe-step.ts';

@@ -1,5 +1,5 @@
+import type { Rule } from '../../../base/contract.ts';
 import type { Verdict } from '../../../checker/verdict.ts';
-import type { Rule } from '../../../contract/contract.ts';
 import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import { Inconclusive } from '../../../testkit/lab-test/inconclusive.ts';
 import { type Exchange, seen, shownClash } from '../client.ts';

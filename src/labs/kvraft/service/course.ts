@@ -1,5 +1,5 @@
-import { noMinorityProgress, progress } from '../../../contract/replicated.ts';
-import { exactlyOnce, freshReads } from '../../../contract/services.ts';
+import { noMinorityProgress, progress } from '../../../testkit/contract/replicated.ts';
+import { exactlyOnce, freshReads } from '../../../testkit/contract/services.ts';
 import {
   background,
   beyondCourse,

@@ -1,4 +1,4 @@
-import { catchUpBySnapshot, smallSnapshots } from '../../../contract/replicated.ts';
+import { catchUpBySnapshot, smallSnapshots } from '../../../testkit/contract/replicated.ts';
 import {
   ELECTION_MS,
   expectSizes,

@@ -1,5 +1,5 @@
-import { progress } from '../../../contract/replicated.ts';
-import { durableWrites, exactlyOnce, wholeValues } from '../../../contract/services.ts';
+import { progress } from '../../../testkit/contract/replicated.ts';
+import { durableWrites, exactlyOnce, wholeValues } from '../../../testkit/contract/services.ts';
 import {
   APPENDS,
   cutOffLeader,

@@ -1,5 +1,5 @@
-import { noMinorityProgress } from '../../../contract/replicated.ts';
-import { freshReads } from '../../../contract/services.ts';
+import { noMinorityProgress } from '../../../testkit/contract/replicated.ts';
+import { freshReads } from '../../../testkit/contract/services.ts';
 import { asFurtherCheck, background, ELECTION_MS, lastCall, TestList, within } from '../../../testkit/verbs.ts';
 import { genericTest } from '../generic-test.ts';
 import { KVRAFT1_COURSE } from '../lab.ts';

@@ -1,5 +1,5 @@
-import { knownOutcome, maybeAfterRetry } from '../../../contract/kvsrv.ts';
-import { durableWrites, freshReads, linearizability } from '../../../contract/services.ts';
+import { knownOutcome, maybeAfterRetry } from '../../../testkit/contract/kvsrv.ts';
+import { durableWrites, freshReads, linearizability } from '../../../testkit/contract/services.ts';
 import {
   background,
   cutOffLeader,

@@ -1,5 +1,5 @@
-import { Contract, type Rule } from '../../../contract/contract.ts';
-import { KVSRV } from '../../../contract/kvsrv.ts';
+import { Contract, type Rule } from '../../../base/contract.ts';
+import { KVSRV } from '../../../testkit/contract/kvsrv.ts';
 
 export const LOCK: Contract = new Contract('lock', 'Lock', [KVSRV]);
 

@@ -1,4 +1,4 @@
-import { rightErrors } from '../../../contract/kvsrv.ts';
+import { rightErrors } from '../../../testkit/contract/kvsrv.ts';
 import {
   asFurtherCheck,
   background,

@@ -4,7 +4,7 @@ import {
   memoryless,
   oneWriterPerVersion,
   rightErrors,
-} from '../../../contract/kvsrv.ts';
+} from '../../../testkit/contract/kvsrv.ts';
 import {
   beyondCourse,
   callOf,

@@ -1,5 +1,5 @@
-import { knownOutcome, maybeAfterRetry, memoryless, oneWriterPerVersion } from '../../../contract/kvsrv.ts';
-import { wholeValues } from '../../../contract/services.ts';
+import { knownOutcome, maybeAfterRetry, memoryless, oneWriterPerVersion } from '../../../testkit/contract/kvsrv.ts';
+import { wholeValues } from '../../../testkit/contract/services.ts';
 import {
   asKeys,
   expectAnswer,

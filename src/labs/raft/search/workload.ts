@@ -1,6 +1,6 @@
-import { agreement, startContract } from '../../../contract/raft.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
+import { agreement, startContract } from '../../../testkit/contract/raft.ts';
 import { cut } from '../../../testkit/lab-test/observations/queries.ts';
 import type { Draws } from '../../../testkit/search/draws.ts';
 import type { RaftCluster } from '../cluster.ts';

@@ -1,5 +1,5 @@
-import { leaderElection, stateMachineSafety } from '../../../contract/raft.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
+import { leaderElection, stateMachineSafety } from '../../../testkit/contract/raft.ts';
 import type { FinalPhase } from '../../../testkit/lab-test/final-phase.ts';
 import type { ShortRun } from '../../../testkit/lab-test/lab-test.ts';
 import { Counterexamples } from '../../../testkit/search/counterexamples/counterexamples.ts';

@@ -1,4 +1,4 @@
-import { logIsTrimmed } from '../../../contract/replicated.ts';
+import { logIsTrimmed } from '../../../testkit/contract/replicated.ts';
 import { expectAtMost, scenario, TestList } from '../../../testkit/verbs.ts';
 import type { RsmCluster } from '../cluster.ts';
 import { RSM, RSM_COURSE } from '../lab.ts';

@@ -1,4 +1,4 @@
-import { submissionsReturn } from '../../../contract/rsm.ts';
+import { submissionsReturn } from '../../../testkit/contract/rsm.ts';
 import { cutOffLeader, TestList } from '../../../testkit/verbs.ts';
 import { RSM } from '../lab.ts';
 import { swarmTest } from '../swarm-test.ts';

@@ -1,5 +1,5 @@
-import { exactPlacement, immutableHistory } from '../../../contract/shardctrler.ts';
 import { SHARDS } from '../../../sdk/shardctrler.ts';
+import { exactPlacement, immutableHistory } from '../../../testkit/contract/shardctrler.ts';
 import { expectNewConfig, expectSame } from '../config-rules.ts';
 import type { Tester } from './tester.ts';
 

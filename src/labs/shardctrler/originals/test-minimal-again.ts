@@ -1,5 +1,5 @@
-import { minimalTransfer } from '../../../contract/shardctrler.ts';
 import { type Config, SHARDS } from '../../../sdk/shardctrler.ts';
+import { minimalTransfer } from '../../../testkit/contract/shardctrler.ts';
 import { goingOn } from '../../../testkit/lab-test/checks.ts';
 import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import { answerOf } from '../../../testkit/lab-test/observations/config-values.ts';

@@ -1,5 +1,5 @@
-import { leaderElection } from '../../../contract/raft.ts';
-import { replicaAgreement } from '../../../contract/shardctrler.ts';
+import { leaderElection } from '../../../testkit/contract/raft.ts';
+import { replicaAgreement } from '../../../testkit/contract/shardctrler.ts';
 import { LATE_GIDS } from './test-basic.ts';
 import type { Tester } from './tester.ts';
 

@@ -1,4 +1,4 @@
-import type { Rule } from '../../../contract/contract.ts';
+import type { Rule } from '../../../base/contract.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Config } from '../../../sdk/shardctrler.ts';
 import { goingOn } from '../../../testkit/lab-test/checks.ts';

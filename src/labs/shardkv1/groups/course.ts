@@ -1,7 +1,7 @@
-import { durableWrites, linearizability } from '../../../contract/services.ts';
-import { shardDeletion, shardsAreSpread, unaffectedShards } from '../../../contract/sharding.ts';
-import { configChanges } from '../../../contract/shardkv1.ts';
 import { key2shard, type ShardConfig } from '../../../sdk/shardkv1.ts';
+import { durableWrites, linearizability } from '../../../testkit/contract/services.ts';
+import { shardDeletion, shardsAreSpread, unaffectedShards } from '../../../testkit/contract/sharding.ts';
+import { configChanges } from '../../../testkit/contract/shardkv1.ts';
 import { endsWithin, outlineOf, scenario, type TestDefinition, TestList, within } from '../../../testkit/verbs.ts';
 import { joinAndLeave, KEY, raceOnOneKey, workOnAllShards } from '../clients.ts';
 import { KEYS, type KnownValues, type Shardkv1Cluster } from '../cluster.ts';

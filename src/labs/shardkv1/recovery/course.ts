@@ -1,4 +1,4 @@
-import { changesEnd, changeWaitsForGroups, controllerFailure } from '../../../contract/shardkv1.ts';
+import { changesEnd, changeWaitsForGroups, controllerFailure } from '../../../testkit/contract/shardkv1.ts';
 import { background, endsWithin, scenario, situation, TestList } from '../../../testkit/verbs.ts';
 import { KEYS, type Shardkv1Cluster } from '../cluster.ts';
 import type { Controller } from '../controller.ts';

@@ -1,7 +1,7 @@
 import { known } from '../../../base/assert.ts';
-import { configChanges, oneConfigPerNumber } from '../../../contract/shardkv1.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { ShardConfig } from '../../../sdk/shardkv1.ts';
+import { configChanges, oneConfigPerNumber } from '../../../testkit/contract/shardkv1.ts';
 import { evidence, type FailureDetails } from '../../../testkit/lab-test/failure.ts';
 import { outlineOf } from '../../../testkit/lab-test/observations/config-values.ts';
 import type { Observation } from '../../../testkit/lab-test/observations/observation.ts';

@@ -1,6 +1,6 @@
-import { unaffectedShards } from '../../../contract/sharding.ts';
 import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
+import { unaffectedShards } from '../../../testkit/contract/sharding.ts';
 import {
   type DrawnEvent,
   type PointFault,

@@ -1,9 +1,9 @@
 import { known } from '../../../base/assert.ts';
-import { knownOutcome } from '../../../contract/kvsrv.ts';
-import { linearizability } from '../../../contract/services.ts';
-import { unaffectedShards } from '../../../contract/sharding.ts';
-import { changesEnd, shardProgress } from '../../../contract/shardkv1.ts';
 import { key2shard } from '../../../sdk/shardkv1.ts';
+import { knownOutcome } from '../../../testkit/contract/kvsrv.ts';
+import { linearizability } from '../../../testkit/contract/services.ts';
+import { unaffectedShards } from '../../../testkit/contract/sharding.ts';
+import { changesEnd, shardProgress } from '../../../testkit/contract/shardkv1.ts';
 import { situation } from '../../../testkit/fault-points/situation.ts';
 import { certainRefusal } from '../../../testkit/key-value/versioned/certain-refusal.ts';
 import { background } from '../../../testkit/lab-test/background.ts';

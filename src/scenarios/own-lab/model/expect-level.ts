@@ -1,8 +1,8 @@
+import type { Rule } from '../../../base/contract.ts';
 import { watched } from '../../../checker/check-linearizable.ts';
 import { type Access, describeOperation, describeValue, HistoryError, isValue } from '../../../checker/history.ts';
 import type { Level } from '../../../checker/level.ts';
 import { illegal, type Verdict } from '../../../checker/verdict.ts';
-import type { Rule } from '../../../contract/contract.ts';
 import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import { Inconclusive } from '../../../testkit/lab-test/inconclusive.ts';
 import { cut } from '../../../testkit/lab-test/observations/queries.ts';

@@ -1,5 +1,5 @@
-import { knownOutcome } from '../../../contract/kvsrv.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
+import { knownOutcome } from '../../contract/kvsrv.ts';
 import { namedCall } from '../../lab-test/observations/calls.ts';
 import type { Service } from '../read-without-minorities.ts';
 import type { VersionedClerk } from './versioned-clerk.ts';

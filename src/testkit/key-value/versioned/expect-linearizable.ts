@@ -1,10 +1,10 @@
 import { versionedKvModel } from 'porcupine-ts';
 import { known } from '../../../base/assert.ts';
+import type { Rule } from '../../../base/contract.ts';
 import { checkLinearizable, type NotLinearizable } from '../../../checker/check-linearizable.ts';
 import type { VersionedOperation } from '../../../checker/kv-history.ts';
-import type { Rule } from '../../../contract/contract.ts';
-import { knownOutcome, maybeAfterRetry, oneWriterPerVersion, rightErrors } from '../../../contract/kvsrv.ts';
-import { durableWrites, freshReads, linearizability, wholeValues } from '../../../contract/services.ts';
+import { knownOutcome, maybeAfterRetry, oneWriterPerVersion, rightErrors } from '../../contract/kvsrv.ts';
+import { durableWrites, freshReads, linearizability, wholeValues } from '../../contract/services.ts';
 import { PropertyViolated, withCauses } from '../../lab-test/failure.ts';
 import { Inconclusive } from '../../lab-test/inconclusive.ts';
 import { anomalyIn } from '../../lab-test/observations/anomalies.ts';

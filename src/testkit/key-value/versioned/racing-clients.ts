@@ -1,6 +1,6 @@
-import type { Rule } from '../../../contract/contract.ts';
-import { oneWriterPerVersion, rightErrors } from '../../../contract/kvsrv.ts';
-import { durableWrites } from '../../../contract/services.ts';
+import type { Rule } from '../../../base/contract.ts';
+import { oneWriterPerVersion, rightErrors } from '../../contract/kvsrv.ts';
+import { durableWrites } from '../../contract/services.ts';
 import { background } from '../../lab-test/background.ts';
 import { asJson, namedCall } from '../../lab-test/observations/calls.ts';
 import type { Observation } from '../../lab-test/observations/observation.ts';

@@ -1,8 +1,8 @@
 import type { PutAnswer, VersionedKvInput, VersionedKvOutput, VersionedValue } from 'porcupine-ts';
 import type { KvHistory } from '../../../checker/kv-history.ts';
-import { oneWriterPerVersion, rightErrors } from '../../../contract/kvsrv.ts';
-import { wholeValues } from '../../../contract/services.ts';
 import type { GetResult } from '../../../sdk/kvsrv.ts';
+import { oneWriterPerVersion, rightErrors } from '../../contract/kvsrv.ts';
+import { wholeValues } from '../../contract/services.ts';
 import { background } from '../../lab-test/background.ts';
 import { PropertyViolated } from '../../lab-test/failure.ts';
 import { asJson, namedCall } from '../../lab-test/observations/calls.ts';

@@ -1,7 +1,7 @@
 // What a shard controller answers to queries.
 
-import { changesEnd } from '../../../contract/shardkv1.ts';
 import type { Config } from '../../../sdk/shardctrler.ts';
+import { changesEnd } from '../../contract/shardkv1.ts';
 import type { RecordedRun } from '../observed-run/recorded-run.ts';
 import {
   answersOf,

@@ -1,6 +1,6 @@
-import { determinism } from '../../../contract/all-labs.ts';
 import { placesOf } from '../../../harness/nodes/effects/read-effects.ts';
 import type { TraceEntry } from '../../../harness/trace/trace.ts';
+import { determinism } from '../../contract/all-labs.ts';
 import { naming } from '../failure.ts';
 import { ruled } from '../ruled.ts';
 import type { RunOptions } from '../run-test.ts';

@@ -1,7 +1,7 @@
-import { submissionsReturn } from '../../../contract/rsm.ts';
-import { linearizability } from '../../../contract/services.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { World } from '../../../harness/world.ts';
+import { submissionsReturn } from '../../contract/rsm.ts';
+import { linearizability } from '../../contract/services.ts';
 import { expectPrompt, isPrompt } from '../../key-value/pace.ts';
 import type { Reader } from '../../key-value/read-without-minorities.ts';
 import type { ServiceGroup, ServiceGroupOptions } from '../../key-value/service-group.ts';

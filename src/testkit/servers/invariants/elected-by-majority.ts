@@ -1,6 +1,6 @@
-import { leaderNeedsMajority } from '../../../contract/raft.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
+import { leaderNeedsMajority } from '../../contract/raft.ts';
 import { type Clock, evidence, PropertyViolated } from '../../lab-test/failure.ts';
 import type { MessageReader } from '../messages/message-reader.ts';
 

@@ -1,6 +1,6 @@
-import { electionSafety } from '../../../contract/raft.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
+import { electionSafety } from '../../contract/raft.ts';
 import { type Clock, evidence, PropertyViolated, type Sighting } from '../../lab-test/failure.ts';
 
 /** Two servers of the group must never lead in the same term, at the same time or one after the other. */

@@ -1,6 +1,6 @@
-import { onlyLeadersSend } from '../../../contract/raft.ts';
 import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { Observer } from '../../../harness/observer.ts';
+import { onlyLeadersSend } from '../../contract/raft.ts';
 import { type Clock, evidence, PropertyViolated, type Sighting } from '../../lab-test/failure.ts';
 import { isShort, messageOf } from '../messages/message.ts';
 import type { MessageReader } from '../messages/message-reader.ts';

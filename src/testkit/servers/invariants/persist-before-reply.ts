@@ -1,9 +1,9 @@
 import { known } from '../../../base/assert.ts';
 import { remembered } from '../../../base/remembered.ts';
-import { persistBeforeReply } from '../../../contract/raft.ts';
 import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
+import { persistBeforeReply } from '../../contract/raft.ts';
 import { type Clock, evidence, PropertyViolated } from '../../lab-test/failure.ts';
 import { showUnsaved, type Unsaved } from '../../lab-test/observations/votes.ts';
 import { Doubts } from '../messages/doubts.ts';

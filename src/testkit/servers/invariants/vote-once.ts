@@ -1,8 +1,8 @@
 import { remembered } from '../../../base/remembered.ts';
-import { voteOnce } from '../../../contract/raft.ts';
 import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
+import { voteOnce } from '../../contract/raft.ts';
 import type { Action } from '../../lab-test/actions/action.ts';
 import { type Clock, evidence, PropertyViolated } from '../../lab-test/failure.ts';
 import { Doubts } from '../messages/doubts.ts';

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { LabsError } from '../../../../src/base/errors.ts';
+import { runProgram } from '../../../../src/base/sandbox/run-program.ts';
 import { BuildBudget } from '../../../../src/class/executors/build-budget.ts';
 import { makeClassDocument } from '../../../../src/class/grades/make-class-document.ts';
 import { ClassResults } from '../../../../src/class/record/class-results.ts';
 import { unitsOf } from '../../../../src/class/record/units.ts';
-import { electionSafety } from '../../../../src/contract/raft.ts';
 import { blameHarness } from '../../../../src/execution/machine-errors.ts';
 import { unbuiltRun } from '../../../../src/execution/unbuilt-run.ts';
-import { runProgram } from '../../../../src/sandbox/run-program.ts';
 import { unsupportedGo } from '../../../../src/submission/go/toolchain.ts';
 import { unfinishedBuild } from '../../../../src/submission/unfinished-build.ts';
+import { electionSafety } from '../../../../src/testkit/contract/raft.ts';
 import { explainDeath } from '../../../../src/testkit/lab-test/explain-death.ts';
 import { unbuiltStatus } from '../../../unbuilt-status.ts';
 import { recordOf, run, SPEC } from './small-class.ts';

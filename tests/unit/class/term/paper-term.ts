@@ -1,6 +1,7 @@
 import { readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { known } from '../../../../src/base/assert.ts';
+import type { Sandbox } from '../../../../src/base/sandbox/sandbox.ts';
 import { makeClassDocument } from '../../../../src/class/grades/make-class-document.ts';
 import { type GradedClass, type MarkChange, markChanges } from '../../../../src/class/grades/mark-changes.ts';
 import { collectClass } from '../../../../src/class/intake/collect-class.ts';
@@ -19,7 +20,6 @@ import type { RegradeOptions } from '../../../../src/cli/regrade/regrade-options
 import { regradeSpec } from '../../../../src/cli/regrade/regrade-spec.ts';
 import { assignmentsOf } from '../../../../src/config/assignments.ts';
 import { type LoadedConfig, loadConfig } from '../../../../src/config/load-config.ts';
-import type { Sandbox } from '../../../../src/sandbox/sandbox.ts';
 import { folderWith } from '../../../cli/labs.ts';
 import { type Files, writeFiles } from '../../../hand-ins.ts';
 import { recordOf, run } from '../grades/small-class.ts';

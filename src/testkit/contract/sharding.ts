@@ -1,4 +1,4 @@
-import { type Clause, Contract, type Rule } from './contract.ts';
+import { type Clause, Contract, type Rule } from '../../base/contract.ts';
 import { REPLICATED } from './replicated.ts';
 
 export const SHARDING: Contract = new Contract('sharding', 'Both sharded services', [REPLICATED]);

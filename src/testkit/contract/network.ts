@@ -1,5 +1,5 @@
+import { type Clause, Contract } from '../../base/contract.ts';
 import { ALL_LABS } from './all-labs.ts';
-import { type Clause, Contract } from './contract.ts';
 
 export const NETWORK: Contract = new Contract('network', 'The network', [ALL_LABS]);
 

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { killedFromOutside, lackedMemory, troubleIn } from '../base/machine-trouble.ts';
+import { killedFromOutside, lackedMemory, troubleIn } from '../machine-trouble.ts';
 import { killEach, watchProcess } from './process-tree.ts';
 import { isFromOutside, programCommand, type Sandbox, type SandboxedProgram, signalBehind } from './sandbox.ts';
 

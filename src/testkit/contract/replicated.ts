@@ -1,4 +1,4 @@
-import { Contract, type Rule } from './contract.ts';
+import { Contract, type Rule } from '../../base/contract.ts';
 import { RAFT } from './raft.ts';
 import { SERVICES } from './services.ts';
 

@@ -1,9 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 import type { ZodType } from 'zod';
-import { FIXED_LOCALE } from '../base/child-environment.ts';
-import { type ErrorPlace, LabsError } from '../base/errors.ts';
-import { brokenInstallation, MachineTrouble, machineTrouble, scarcity, type Trouble } from '../base/machine-trouble.ts';
-import { packagePath } from '../base/package-path.ts';
+import { FIXED_LOCALE } from '../child-environment.ts';
+import { type ErrorPlace, LabsError } from '../errors.ts';
+import { brokenInstallation, MachineTrouble, machineTrouble, scarcity, type Trouble } from '../machine-trouble.ts';
+import { packagePath } from '../package-path.ts';
 import { ProgramFailed, type RunLimits, runProgram } from './run-program.ts';
 import type { Mount, ProgramLimits, Sandbox, SandboxedProgram } from './sandbox.ts';
 

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { setTimeout } from 'node:timers/promises';
-import { remembered } from '../base/remembered.ts';
+import { remembered } from '../remembered.ts';
 import { killEach, processesOfUser } from './process-tree.ts';
 import { limitOptions, type ProgramLimits } from './sandbox.ts';
 

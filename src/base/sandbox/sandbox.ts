@@ -1,8 +1,8 @@
 import { constants } from 'node:os';
 import { dirname } from 'node:path';
-import { known } from '../base/assert.ts';
-import { FIXED_LOCALE } from '../base/child-environment.ts';
-import { SHORT_LIVED_CODE } from '../base/engine-options.ts';
+import { known } from '../assert.ts';
+import { FIXED_LOCALE } from '../child-environment.ts';
+import { SHORT_LIVED_CODE } from '../engine-options.ts';
 import { openFilesAllowed } from './host-limits.ts';
 
 /** A sandbox as data. It leaves a child process nothing but its pipes, and has each part that the machine has. */

@@ -1,4 +1,4 @@
-import { type Clause, Contract, type Rule } from './contract.ts';
+import { type Clause, Contract, type Rule } from '../../base/contract.ts';
 
 /** Code that does not build, or exceeds a limit of the machine, leaves no run to weigh. Those rules are always errors. */
 export const ALL_LABS: Contract = new Contract('all', 'All labs');

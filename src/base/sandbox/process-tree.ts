@@ -1,8 +1,8 @@
 import { type ChildProcess, spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { groupBy } from '../base/group-by.ts';
-import { lacksProcesses } from '../base/machine-trouble.ts';
-import { orElse } from '../base/or-else.ts';
+import { groupBy } from '../group-by.ts';
+import { lacksProcesses } from '../machine-trouble.ts';
+import { orElse } from '../or-else.ts';
 
 /** The unit of /proc: `getconf CLK_TCK` is 100 on every Linux that Node runs on. */
 const MS_PER_TICK = 10;

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
-import { machineTrouble, troubleIn } from '../base/machine-trouble.ts';
-import { packagePath } from '../base/package-path.ts';
+import { machineTrouble, troubleIn } from '../machine-trouble.ts';
+import { packagePath } from '../package-path.ts';
 import { systemText } from './process-tree.ts';
 import { type ChildLimits, childCommand, type Sandbox } from './sandbox.ts';
 
