@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { LabsError } from '../dist/base/errors.js';
-import { findLabTree, folderOf, hasTesterOf2026 } from '../dist/submission/go/go-target.js';
+import { findLabTree, folderOf, hasTesterOf2026 } from '../dist/languages/go/build/go-target.js';
 import { GO_TEST } from './go-test.mjs';
 import { pairsOf } from './ports/pairs-of.mjs';
 

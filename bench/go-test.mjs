@@ -5,8 +5,8 @@ import { appendFileSync, cpSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { packagePath } from '../dist/base/package-path.js';
 import { temporaryFolder } from '../dist/base/temporary-folder.js';
-import { rootOf } from '../dist/submission/go/go-test/go-package.js';
-import { goFiles } from '../dist/submission/go/source-files.js';
+import { rootOf } from '../dist/languages/go/build/go-test/go-package.js';
+import { goFiles } from '../dist/languages/go/build/source-files.js';
 import { chosenClone, userPath } from './bugs/chosen-clone.mjs';
 import { LABS, timeCommand } from './time-command.mjs';
 

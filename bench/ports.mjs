@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { Command } from 'commander';
 import { EXIT, LabsError } from '../dist/base/errors.js';
 import { temporaryFolder } from '../dist/base/temporary-folder.js';
-import { findLabTree } from '../dist/submission/go/go-target.js';
+import { findLabTree } from '../dist/languages/go/build/go-target.js';
 import { wholeNumber } from '../scripts/whole-number.mjs';
 import { chosenClone, userPath } from './bugs/chosen-clone.mjs';
 import { writeReferenceSubjects } from './bugs/reference-subjects.mjs';

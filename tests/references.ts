@@ -5,7 +5,7 @@ import { packagePath } from '../src/base/package-path.ts';
 import { expandParts } from '../src/config/names.ts';
 import { testsOf } from '../src/labs/courses/course.ts';
 import { findCourse } from '../src/labs/courses/registry.ts';
-import { findToolchain } from '../src/submission/go/toolchain.ts';
+import { findToolchain } from '../src/languages/go/build/toolchain.ts';
 import type { LabTest } from '../src/testkit/lab-test/lab-test.ts';
 import { DIGESTS } from './stored-digests.ts';
 

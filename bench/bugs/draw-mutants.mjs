@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { GO_SOURCES } from '../../dist/submission/go/go-sources.js';
-import { sourceFiles } from '../../dist/submission/go/source-files.js';
+import { GO_SOURCES } from '../../dist/languages/go/build/go-sources.js';
+import { sourceFiles } from '../../dist/languages/go/build/source-files.js';
 import { mutantsOf } from '../../scripts/mutants.mjs';
 import { codeLines } from './code-lines.mjs';
 

@@ -105,7 +105,7 @@ export class Student {
       child.stdin.write('\u0003');
     });
     const sample = () => {
-      const workers = processesWith(join(this.#clone, 'dist', 'program', 'execution', 'worker.cjs'));
+      const workers = processesWith(join(this.#clone, 'dist', 'program', 'worker.cjs'));
       timing.workerBytes = Math.max(timing.workerBytes, ...workers.map(peakBytes));
     };
     const sampler = setInterval(sample, SAMPLE_MS);

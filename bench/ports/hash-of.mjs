@@ -16,4 +16,4 @@ export function hashOfFiles(top, folders) {
 }
 
 /** @param {string} clone a built clone of labs. */
-export const hashOfBuild = (clone) => hashOfFiles(clone, ['dist', 'src/sdk/go']);
+export const hashOfBuild = (clone) => hashOfFiles(clone, ['dist', 'src/languages/go/guest']);

@@ -17,7 +17,7 @@ export class LabsProcess {
   readonly #output: Promise<string>;
 
   constructor(flags: readonly string[], cwd: string) {
-    const { child, stop } = startProgram('dist/program/cli/vitest/vitest-main.js', flags, { cwd, hasChannel: true });
+    const { child, stop } = startProgram('dist/program/vitest-main.js', flags, { cwd, hasChannel: true });
     this.#child = child;
     this.#stop = stop;
     child.on('message', (answers: Answers) => Object.assign(this.#answers, answers));

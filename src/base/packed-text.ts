@@ -1,6 +1,6 @@
 import { textOrBytes } from './decode-text.ts';
 
-/** `AppendPacked` in `src/sdk/go/node/json.go` writes these characters, and those below a space, as `~` and one more. */
+/** `AppendPacked` in `src/languages/go/guest/node/json.go` writes these characters, and those below a space, as `~` and one more. */
 const PACKED = '"\\~';
 const FIRST_CODE = 0xa0;
 

@@ -1,7 +1,7 @@
 import { LabsError } from '../base/errors.ts';
 import { limitsThatDiffer } from '../base/sandbox/host-limits.ts';
 import { type GradeSpec, machineOfSpec } from '../class/record/grade-spec.ts';
-import { whyNoNativeMachine } from '../submission/go/go-test/machines.ts';
+import { whyNoNativeMachine } from '../languages/go/build/go-test/machines.ts';
 import type { MachineName } from '../testkit/lab-test/original.ts';
 
 /** The machine of a run folder whose results stay; undefined without a handout. @throws LabsError if another one is asked for. */

@@ -1,5 +1,5 @@
 import type { Answer as ScriptAnswer } from '../base/sandbox/sandboxed-script.ts';
-import type { FromGoWorker } from './go-test/messages.ts';
+import type { FromGoWorker } from '../languages/go/go-test/messages.ts';
 import type { FromWorker } from './messages.ts';
 import { type Exchange, type OnProgress, type Worker, WorkerProcess } from './worker-process.ts';
 

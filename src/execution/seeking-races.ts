@@ -1,4 +1,4 @@
-import { howToGetGo, isTested } from '../submission/go/toolchain.ts';
+import { howToGetGo, isTested } from '../languages/go/build/toolchain.ts';
 import type { PlannedRun } from '../verdict/run-result.ts';
 
 /**

@@ -52,7 +52,7 @@ export class Holds {
     return this.#clock.nowMs <= (this.#untilMs[id] ?? -1);
   }
 
-  /** Takes a node's note (`tell` in `src/sdk/go/node/holds.go`). @throws ProtocolViolation for a malformed one. */
+  /** Takes a node's note (`tell` in `src/languages/go/guest/node/holds.go`). @throws ProtocolViolation for a malformed one. */
   add({ id, incarnation }: SimNode, note: string): void {
     const { nowMs, event } = this.#clock;
     const [, fromMs, skip, ms, until, goroutine, at, after = '', inside = ''] = NOTE.exec(note) ?? [];

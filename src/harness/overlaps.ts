@@ -4,7 +4,7 @@ import type { SimEvent } from './simulation/scheduler.ts';
 /** The methods that the course's tests call from several goroutines at once: Raft's `Start`, and `Submit` of rsm. */
 const CONCURRENT_METHODS = ['start', 'submit'];
 
-/** Finds the calls that a test makes of one node at one moment. A node in Go lets them overlap (`src/sdk/go/node/overlap.go`). */
+/** Finds the calls that a test makes of one node at one moment. A node in Go lets them overlap (`src/languages/go/guest/node/overlap.go`). */
 export class Overlaps {
   /** The latest of such calls, by node. */
   readonly #latest = new Map<SimEvent['node'], SimEvent>();

@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 import { LabsError } from '../base/errors.ts';
 import { expandParts, goNamesIn, partsCalled, testsCalled, testsOfPackage } from '../config/names.ts';
 import type { Course } from '../labs/courses/course.ts';
-import { hasLabPackage } from '../submission/go/own-lab/lab-package.ts';
+import { hasLabPackage } from '../languages/go/build/own-lab/lab-package.ts';
 import type { Submission } from '../submission/submission.ts';
 import { conventionalModule } from '../submission/typescript/locate.ts';
 import { type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';

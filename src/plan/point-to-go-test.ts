@@ -2,8 +2,8 @@ import { basename, join } from 'node:path';
 import { LabsError } from '../base/errors.ts';
 import { shownPath } from '../base/paths.ts';
 import { shellWord } from '../base/shell-word.ts';
-import { testedFolders } from '../submission/go/go-test/go-package.ts';
-import { unknownLayout, unknownPackages } from '../submission/go/unknown-packages.ts';
+import { testedFolders } from '../languages/go/build/go-test/go-package.ts';
+import { unknownLayout, unknownPackages } from '../languages/go/build/unknown-packages.ts';
 import { labTreeOf, type Workspace } from './workspace.ts';
 
 /** Notes about the packages with tests in MIT's handout that belong to no lab, and run only when they are asked for. */

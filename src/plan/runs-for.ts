@@ -1,10 +1,10 @@
 import { namesOneTest, testsCalled } from '../config/names.ts';
-import { withCompanions } from '../execution/go-test/companions.ts';
 import { withHoldRuns } from '../execution/holds/hold-runs.ts';
 import { type PlanRequest, withSeeds } from '../execution/plan.ts';
 import { searchRun, withSearchRuns } from '../execution/search/search-runs.ts';
 import { seekingRaces } from '../execution/seeking-races.ts';
 import { type Course, testsOf } from '../labs/courses/course.ts';
+import { withCompanions } from '../languages/go/go-test/companions.ts';
 import { isSearch, type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
 import { isVaried, type PlannedRun } from '../verdict/run-result.ts';
 import type { Plan } from './plan.ts';

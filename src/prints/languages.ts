@@ -24,7 +24,7 @@ export interface Language {
   helpers: string;
 }
 
-/** See `src/sdk/go/prints`. A comparison fits every named Boolean type, and needs no generics. */
+/** See `src/languages/go/guest/prints`. A comparison fits every named Boolean type, and needs no generics. */
 const GO: Language = {
   name: 'Go',
   fails: 'panics',

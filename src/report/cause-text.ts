@@ -4,7 +4,7 @@ import { cutMiddle } from '../base/cut-middle.ts';
 import { fitScreen, type Paragraph } from '../base/fit-screen.ts';
 import { shownLine } from '../base/shown-text.ts';
 import { wrapText } from '../base/wrap-text.ts';
-import { belowHeadline, headlineOf } from '../execution/go-test/headline-of.ts';
+import { belowHeadline, headlineOf } from '../languages/go/go-test/headline-of.ts';
 import { placesIn } from '../submission/stack-map.ts';
 import { hasRunLines } from '../testkit/lab-test/excerpt.ts';
 import { wasStopped } from '../testkit/lab-test/only-repeats.ts';

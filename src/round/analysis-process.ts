@@ -142,7 +142,7 @@ export class AnalysisProcess {
 
   #start(): ChildProcess {
     const { memoryMb } = this.#limits;
-    const child = fork(packagePath('dist', 'program', 'class', 'executors', 'analysis-main.js'), {
+    const child = fork(packagePath('dist', 'program', 'analysis-main.js'), {
       execArgv: [...LITTLE_GARBAGE, `--max-old-space-size=${memoryMb}`],
       env: childEnvironment(),
       serialization: 'advanced',

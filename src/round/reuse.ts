@@ -1,7 +1,7 @@
 import { BackgroundWorkers } from '../execution/background/background-workers.ts';
 import { socketPath } from '../execution/background/socket-path.ts';
-import { compileInWorker } from '../execution/compile-in-worker.ts';
 import { IdleWorkers, type WorkerSource } from '../execution/idle-workers.ts';
+import { compileInWorker } from '../languages/go/build/compile-in-worker.ts';
 import type { Settings } from '../plan/settings.ts';
 import type { LoadOptions } from '../submission/submission.ts';
 

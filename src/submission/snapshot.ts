@@ -11,8 +11,8 @@ import {
 import { basename, dirname, join, parse, relative, sep } from 'node:path';
 import { realPath } from '../base/paths.ts';
 import { temporaryFolder } from '../base/temporary-folder.ts';
+import { COMPILED } from '../languages/go/build/source-files.ts';
 import { type FolderTree, folderTree, stampOf, stampOfAll } from './folder-tree.ts';
-import { COMPILED } from './go/source-files.ts';
 import { orNothing } from './or-nothing.ts';
 
 const OF_GO = new RegExp(`${COMPILED.source}|^(go\\.sum|go\\.work|modules\\.txt)$`);

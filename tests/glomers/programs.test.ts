@@ -5,10 +5,10 @@ import { expect, test } from 'vitest';
 import { findCourse } from '../../src/labs/courses/registry.ts';
 import { CHALLENGES } from '../../src/labs/glomers/challenges.ts';
 import { entryFor } from '../../src/labs/glomers/define-test.ts';
+import { moduleOf } from '../../src/languages/go/glomers/go-module.ts';
 import { findSubmission } from '../../src/submission/find-submission.ts';
 import { candidatesFor, chooseProgram } from '../../src/submission/glomers/choose-program.ts';
 import { findPrograms } from '../../src/submission/glomers/find-programs.ts';
-import { moduleOf } from '../../src/submission/glomers/go-module.ts';
 import { sourceOf } from '../../src/submission/glomers/source-of.ts';
 import { folderWith } from '../cli/labs.ts';
 

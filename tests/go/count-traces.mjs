@@ -2,8 +2,8 @@
 // outside. It is a process of its own, so that it can have another Go.
 
 import { findSandbox } from '../../dist/base/sandbox/find-sandbox.js';
-import { OriginalRunner } from '../../dist/execution/go-test/original-runner.js';
-import { Originals } from '../../dist/submission/go/go-test/originals.js';
+import { Originals } from '../../dist/languages/go/build/go-test/originals.js';
+import { OriginalRunner } from '../../dist/languages/go/go-test/original-runner.js';
 
 const [runs, top, folder, name] = process.argv.slice(2);
 const built = await Originals.build({ top, folder, machine: 'native' });

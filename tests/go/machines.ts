@@ -1,4 +1,4 @@
-import { whyNoNativeMachine } from '../../src/submission/go/go-test/machines.ts';
+import { whyNoNativeMachine } from '../../src/languages/go/build/go-test/machines.ts';
 
 /** The machines that this computer has. */
 export const MACHINES = whyNoNativeMachine() === undefined ? ['native', 'wasm'] : ['wasm'];

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { encoded } from '../../src/harness/nodes/go/wasm-format.ts';
-import { compileModule, instantiate } from '../../src/harness/nodes/go/web-assembly.ts';
-import { shortenJumps } from '../../src/submission/go/rewrite/shorten-jumps.ts';
+import { shortenJumps } from '../../src/languages/go/build/rewrite/shorten-jumps.ts';
+import { encoded } from '../../src/languages/go/wasm/wasm-format.ts';
+import { compileModule, instantiate } from '../../src/languages/go/wasm/web-assembly.ts';
 
 const bytes = (hex: string): number[] => [...Buffer.from(hex.replaceAll(' ', ''), 'hex')];
 const sized = (content: number[]): number[] => [...encoded(content.length), ...content];

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { Writer } from '../../src/harness/nodes/go/wasm-format.ts';
-import { copyShorter } from '../../src/submission/go/rewrite/function-writer.ts';
+import { copyShorter } from '../../src/languages/go/build/rewrite/function-writer.ts';
+import { Writer } from '../../src/languages/go/wasm/wasm-format.ts';
 
 const plain = (hex: string): string => hex.replaceAll(' ', '');
 

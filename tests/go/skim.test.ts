@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { encoded } from '../../src/harness/nodes/go/wasm-format.ts';
-import { skim } from '../../src/submission/go/rewrite/skim.ts';
-import { OP } from '../../src/submission/go/rewrite/wasm-instructions.ts';
+import { skim } from '../../src/languages/go/build/rewrite/skim.ts';
+import { OP } from '../../src/languages/go/build/rewrite/wasm-instructions.ts';
+import { encoded } from '../../src/languages/go/wasm/wasm-format.ts';
 
 const number = fc.oneof(fc.constantFrom(OP.call, OP.i64Const), fc.nat()).map((value) => [...encoded(value)]);
 const short = fc.nat(2 ** 14 - 1).map((value) => [...encoded(value)]);

@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { applyChange, asValue, noVariables } from '../../src/failures/own-code/variable.ts';
-import { GoVariables } from '../../src/harness/nodes/go/variables/go-variables.ts';
 import { changesBetween } from '../../src/harness/nodes/variables/changes.ts';
 import { codeNote, readCodeNote } from '../../src/harness/nodes/variables/code-note.ts';
 import type { Compound, Value } from '../../src/harness/nodes/variables/value.ts';
+import { GoVariables } from '../../src/languages/go/wasm/variables/go-variables.ts';
 
 const NOTHING: Compound = { kind: 'struct', keys: [], items: [] };
 

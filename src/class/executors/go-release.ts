@@ -1,4 +1,4 @@
-import { findToolchain } from '../../submission/go/toolchain.ts';
+import { findToolchain } from '../../languages/go/build/toolchain.ts';
 import { orNothing } from '../../submission/or-nothing.ts';
 import { lookInFolder } from '../intake/class-code.ts';
 import { type GradeSpec, testOfSpec } from '../record/grade-spec.ts';

@@ -3,7 +3,7 @@ import { join, posix } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { groupsOf } from '../../base/group-by.ts';
 import { shownLine } from '../../base/shown-text.ts';
-import { isBegunGoFile } from '../../submission/go/begun-files.ts';
+import { isBegunGoFile } from '../../languages/go/build/begun-files.ts';
 import { LAB_ENTRIES } from '../../submission/lab-entries.ts';
 import type { Sign } from '../../submission/submission.ts';
 import { type ArchiveEntry, TooLarge } from './archive/archive-entry.ts';

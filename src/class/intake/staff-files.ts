@@ -7,9 +7,9 @@ import { isVendored } from '../../base/is-vendored.ts';
 import { shownPath } from '../../base/paths.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import { CONFIG_NAME } from '../../config/config-name.ts';
-import { dotFilesOfTests, isDotFile, isOfTools } from '../../submission/handout/dot-files.ts';
-import { placeholdersBelow } from '../../submission/handout/empty-folders.ts';
-import { isSource } from '../../submission/handout/lay-over.ts';
+import { dotFilesOfTests, isDotFile, isOfTools } from '../../languages/go/handout/dot-files.ts';
+import { placeholdersBelow } from '../../languages/go/handout/empty-folders.ts';
+import { isSource } from '../../languages/go/handout/lay-over.ts';
 import { type HandoutLayout, layoutOf } from './student-files.ts';
 import { inOrder, readWithVendor, type SubmissionFiles, storeFiles } from './submission-files.ts';
 

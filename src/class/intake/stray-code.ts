@@ -3,11 +3,11 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, extname, join, relative, sep } from 'node:path';
 import { isOutside, realPath } from '../../base/paths.ts';
+import { isBegunGoFile } from '../../languages/go/build/begun-files.ts';
+import { findLabTree, folderOf } from '../../languages/go/build/go-target.ts';
+import { hasLabPackage } from '../../languages/go/build/own-lab/lab-package.ts';
 import { findSubmission } from '../../submission/find-submission.ts';
 import { folderTree } from '../../submission/folder-tree.ts';
-import { isBegunGoFile } from '../../submission/go/begun-files.ts';
-import { findLabTree, folderOf } from '../../submission/go/go-target.ts';
-import { hasLabPackage } from '../../submission/go/own-lab/lab-package.ts';
 import { entryCalled } from '../../submission/lab-entries.ts';
 import { orNothing } from '../../submission/or-nothing.ts';
 import { changedModules, locateEntry, mayBeSolution } from '../../submission/typescript/locate.ts';

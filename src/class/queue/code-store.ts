@@ -5,7 +5,7 @@ import { gunzip, gzip } from 'node:zlib';
 import type { Redis } from 'ioredis';
 import * as z from 'zod';
 import { writeWhole } from '../../base/write-whole.ts';
-import { CARRIED_MODULES } from '../../submission/go/staff-modules.ts';
+import { CARRIED_MODULES } from '../../languages/go/build/staff-modules.ts';
 import { unpackPackages } from '../../submission/typescript/course-packages.ts';
 import { staysInside } from '../intake/read-in-sandbox.ts';
 import { BYTES_MAX, digestOf, OF_VENDOR, readWithVendor, storeFiles } from '../intake/submission-files.ts';

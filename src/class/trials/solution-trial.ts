@@ -1,6 +1,6 @@
 import { known } from '../../base/assert.ts';
 import { groupBy, uniqueBy } from '../../base/group-by.ts';
-import { budgetFor } from '../../execution/go-test/package-budget.ts';
+import { budgetFor } from '../../languages/go/go-test/package-budget.ts';
 import type { Original } from '../../testkit/lab-test/original.ts';
 import { failsTest, isSimulated, PLAIN_SEED } from '../../verdict/referee.ts';
 import { ClassResults } from '../record/class-results.ts';

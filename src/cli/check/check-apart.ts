@@ -40,7 +40,7 @@ export async function checkApart(question: CheckQuestion): Promise<Report> {
   // A shell names the output of a command by its descriptor: `labs check <(zcat history.edn.gz)`.
   const named = Number(/^\/(?:dev|proc\/self)\/fd\/(\d{1,4})$/.exec(question.file)?.[1] ?? 0);
   const others = Array.from({ length: named - 2 }, (_, i) => (i + 3 === named ? named : 'ignore'));
-  const child = fork(packagePath('dist', 'program', 'cli', 'check', 'check-main.js'), [JSON.stringify(question)], {
+  const child = fork(packagePath('dist', 'program', 'check-main.js'), [JSON.stringify(question)], {
     execArgv: [`--max-old-space-size=${heapMb}`, `--max-semi-space-size=${SEMI_SPACE_MB}`, ...process.execArgv],
     stdio: ['inherit', 'inherit', 'pipe', ...others, 'ipc'],
   });

@@ -121,7 +121,7 @@ async function watchForLoops<T>(
   const reason = `one step has taken ${stepCpuMs / 1_000} s of CPU time, as in an endless loop`;
   const message = `error: ${system.id} was stopped at seed ${seed}: ${reason}\nhint:  ${hintFor(system)}\n`;
   const progress = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
-  const script = packagePath('dist', 'program', 'cli', 'compare', 'watchdog-main.cjs');
+  const script = packagePath('dist', 'program', 'watchdog-main.cjs');
   const thread = new Worker(script, { workerData: { progress, stepCpuMs, message } satisfies LoopWatch, execArgv: [] });
   return run(() => void Atomics.add(progress, 0, 1)).finally(() => thread.terminate());
 }

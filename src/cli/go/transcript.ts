@@ -1,6 +1,6 @@
 import type { LabsError } from '../../base/errors.ts';
-import type { BinaryEnd } from '../../execution/go-test/messages.ts';
-import type { Print } from '../../harness/nodes/go/machine/test-reports.ts';
+import type { BinaryEnd } from '../../languages/go/go-test/messages.ts';
+import type { Print } from '../../languages/go/wasm/machine/test-reports.ts';
 
 /** The forms of output that `go test` has. */
 export type Style = 'plain' | 'verbose' | 'json';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { packagePath } from '../../base/package-path.ts';
 import { shownPath } from '../../base/paths.ts';
-import type { LabTree } from '../../submission/go/go-target.ts';
+import type { LabTree } from '../../languages/go/build/go-target.ts';
 
 /** Adds the package `lab` to a module, for editors and `go vet`. @param labTree MIT's handout, whose Raft takes our peers. */
 export function addGoDeclarations(module: string, labTree?: LabTree): void {

@@ -8,9 +8,9 @@ import { readJsonText } from '../../base/read-input.ts';
 import { CONFIG_NAME } from '../../config/config-name.ts';
 import { parseJson } from '../../config/parse-json.ts';
 import { findCourse, UNNAMED_COURSE } from '../../labs/courses/registry.ts';
+import { courseOf, findLabTree, type LabTree } from '../../languages/go/build/go-target.ts';
 import { STAFF_ONLY } from '../../plan/scenarios/load-labs.ts';
 import type { Language } from '../../sdk/lab.ts';
-import { courseOf, findLabTree, type LabTree } from '../../submission/go/go-target.ts';
 
 /** A folder to which labs can be added. Paths are real and absolute. */
 export interface StudentWorkspace {

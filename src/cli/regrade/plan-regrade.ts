@@ -26,7 +26,7 @@ import type { Assignment } from '../../config/assignments.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { expandParts } from '../../config/names.ts';
 import { entriesOf } from '../../labs/courses/course.ts';
-import { isTooOld } from '../../submission/go/toolchain.ts';
+import { isTooOld } from '../../languages/go/build/toolchain.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import { isDecided, VERDICTS } from '../../verdict/points.ts';
 import type { Term } from '../grade/conclude-run.ts';

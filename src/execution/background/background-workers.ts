@@ -97,7 +97,7 @@ export class BackgroundWorkers implements WorkerSource {
 
 /** Starts a background process, and waits until it listens or has had its time. */
 async function start(path: string): Promise<void> {
-  const script = packagePath('dist', 'program', 'execution', 'background', 'background-main.cjs');
+  const script = packagePath('dist', 'program', 'background-main.cjs');
   // A child inherits every descriptor that this process has inherited, such as a script's lock, unless it gets another one.
   const open = new Set(readdirSync('/dev/fd').map(Number));
   const nothing = openSync('/dev/null', 'r+');

@@ -1,4 +1,4 @@
-import { INLINED } from '../../harness/nodes/go/describe-panic.ts';
+import { INLINED } from '../../languages/go/wasm/describe-panic.ts';
 import { placesIn, type SourcePlace } from '../../submission/stack-map.ts';
 import { STEPS_END } from '../../testkit/lab-test/failure.ts';
 import { type FailureValues, TEST_PASSES } from '../../testkit/lab-test/test-run.ts';

@@ -1,4 +1,4 @@
-import { type Answer, Sockets } from '../nodes/go/machine/sockets.ts';
+import { type Answer, Sockets } from '../../languages/go/wasm/machine/sockets.ts';
 import { ProtocolViolation } from '../nodes/protocol.ts';
 import type { SimNode } from '../nodes/sim-node.ts';
 import type { Observer } from '../observer.ts';
@@ -16,7 +16,7 @@ interface World {
   answer(node: SimNode, requestId: number, answer: { value: string } | { error: string }, delayMs: number): void;
 }
 
-/** The stream sockets of nodes in Go (`src/sdk/go/node-sockets`). No fault hits them. */
+/** The stream sockets of nodes in Go (`src/languages/go/guest/node-sockets`). No fault hits them. */
 export class SocketDevice implements Observer {
   readonly device = 'socket';
   /** True if all nodes run on one machine. Otherwise a node reaches only itself, and has no way around the network. */

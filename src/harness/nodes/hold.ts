@@ -1,6 +1,6 @@
 /** A goroutine that has no lock waits before a statement, as if the scheduler had preempted it there. */
 export interface Hold {
-  /** The statement, as `raft/raft.go:87` from the folder of the packages. `src/sdk/go/prepare/holds.go` says which ones can be named. */
+  /** The statement, as `raft/raft.go:87` from the folder of the packages. `src/languages/go/guest/prepare/holds.go` says which ones can be named. */
   at: string;
   /** The duration. With 0 the goroutine waits until all other goroutines of its node wait. */
   ms: number;

@@ -1,11 +1,11 @@
 import { posix } from 'node:path';
 import { known } from '../../base/assert.ts';
-import { FILE_CALLS, natural, PROCESS_CALLS, position } from '../nodes/go/files/file-calls.ts';
-import { attempt, FileError, type Inode } from '../nodes/go/files/inodes.ts';
-import { HAND_OUT, labFiles } from '../nodes/go/files/node-files.ts';
-import { OPEN_FLAGS, ProcessFiles } from '../nodes/go/files/process-files.ts';
-import { EPOCH_S } from '../nodes/go/go-clock.ts';
-import type { JsTable, JsValue } from '../nodes/go/js-values.ts';
+import { FILE_CALLS, natural, PROCESS_CALLS, position } from '../../languages/go/wasm/files/file-calls.ts';
+import { attempt, FileError, type Inode } from '../../languages/go/wasm/files/inodes.ts';
+import { HAND_OUT, labFiles } from '../../languages/go/wasm/files/node-files.ts';
+import { OPEN_FLAGS, ProcessFiles } from '../../languages/go/wasm/files/process-files.ts';
+import { EPOCH_S } from '../../languages/go/wasm/go-clock.ts';
+import type { JsTable, JsValue } from '../../languages/go/wasm/js-values.ts';
 import { ProtocolViolation } from '../nodes/protocol.ts';
 import type { SimNode } from '../nodes/sim-node.ts';
 import type { World } from '../world.ts';
@@ -22,7 +22,7 @@ const [FIRST_BYTES, READ_BYTES_MAX] = [2 ** 20, 2 ** 24];
 const OUTPUT_BYTES_MAX = 2 ** 26;
 /** The last offset that a report can name. */
 const OFFSET_MAX = 999_999_999;
-/** The attributes of a file, in the order in which `src/sdk/go/files` reads them. */
+/** The attributes of a file, in the order in which `src/languages/go/guest/files` reads them. */
 const STAT = ['ino', 'mode', 'nlink', 'uid', 'size', 'blksize', 'blocks', 'atimeMs', 'mtimeMs'];
 
 /** Working folders, relative to the hand-out's `src`. */
@@ -43,7 +43,7 @@ interface Process {
 type Outcome = string | { ms: number; end(): string };
 
 /**
- * The file system of `labs go test`, shared by the processes of a MapReduce job in Go (`src/sdk/go/files`).
+ * The file system of `labs go test`, shared by the processes of a MapReduce job in Go (`src/languages/go/guest/files`).
  *
  * System calls take the time that operations of `SharedFiles` take, and are reported to the observers as those operations.
  * Names are relative to the workers' folder.
@@ -169,7 +169,7 @@ export class JobFiles implements SharedFolder {
       }
       case 'rename':
         return this.#rename(process, String(first), String(second));
-      // The two calls of `src/sdk/go/net`, whose sockets are only files.
+      // The two calls of `src/languages/go/guest/net`, whose sockets are only files.
       case 'bind': {
         const fd = Number(systemCall(files, 'open', [first, O_CREAT | OPEN_FLAGS.O_EXCL, 0o755]));
         this.#listeners.set(files.of(fd), node.id);

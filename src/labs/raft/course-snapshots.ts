@@ -41,7 +41,7 @@ export class CourseSnapshots {
   }
 }
 
-/** The argument of a call that gives a program in Go these bytes (`looseByte` in `src/sdk/go/node/json.go`). */
+/** The argument of a call that gives a program in Go these bytes (`looseByte` in `src/languages/go/guest/node/json.go`). */
 export function asGoArgument(bytes: string): string {
   return bytes.replace(/[\x80-\xff]/g, (byte) => String.fromCharCode(0xdc00 + byte.charCodeAt(0)));
 }

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { realPath } from '../../base/paths.ts';
-import { type LabTree, labFolders } from '../../submission/go/go-target.ts';
+import { type LabTree, labFolders } from '../../languages/go/build/go-target.ts';
 import { LAB_ENTRIES } from '../../submission/lab-entries.ts';
 import { orNothing } from '../../submission/or-nothing.ts';
 import { SCENARIO_SUFFIX } from '../../testkit/lab-test/user-scenario.ts';

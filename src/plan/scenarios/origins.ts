@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { isOutside, realPath } from '../../base/paths.ts';
-import { findLabTree } from '../../submission/go/go-target.ts';
+import { findLabTree } from '../../languages/go/build/go-target.ts';
 import { foldersAbove } from '../../submission/typescript/folders-above.ts';
 import { type CodeOptions, type PlanCommand, type ScenarioOrigins, wantsSandbox } from '../options.ts';
 import type { Confinement } from './run-steps.ts';

@@ -60,7 +60,7 @@ export function bundleFiles(paths: readonly string[], confinement: Confinement |
   return runStep(paths, {
     command: sandbox
       ? sandboxedBundler(sandbox, paths, confinement)
-      : plainNode(packagePath('dist', 'program', 'scenarios', 'compile', 'bundle-main.js')),
+      : plainNode(packagePath('dist', 'program', 'bundle-main.js')),
     request: { paths, dataFolders: confinement?.folders },
     schema: bundled,
     hint: '`labs doctor` checks whether the bundler works',

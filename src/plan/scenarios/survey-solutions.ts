@@ -27,7 +27,7 @@ export function surveySolutions(given: SurveyRequest): Survey {
   const entry = `survey-${digestOf(buildId(), ...given.files.map(({ script }) => script.digest), ...states)}`;
   const kept = readCachedJson(entry) as Survey | undefined;
   if (kept !== undefined) return kept;
-  const program = packagePath('dist', 'program', 'selfcheck', 'survey-main.js');
+  const program = packagePath('dist', 'program', 'survey-main.js');
   const input = JSON.stringify({ ...given, solutions });
   const { status, stdout, stderr } = spawnSync(process.execPath, [program], { input, encoding: 'utf8' });
   const answer: SurveyAnswer =

@@ -1,10 +1,10 @@
 import { readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
+import { moduleName } from '../../languages/go/glomers/go-module.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { candidatesFor } from './choose-program.ts';
 import { findPrograms, GO_MAIN, type Program, readSource, SCRIPT } from './find-programs.ts';
-import { moduleName } from './go-module.ts';
 
 /**
  * The main file of the program that Maelstrom's `--bin` names. The simulation builds the sources, so a binary only

@@ -21,7 +21,7 @@ interface Writes {
 type Words = Pick<Finding, 'rule' | 'property' | 'statement' | 'message' | 'expected' | 'actual' | 'hint'>;
 
 /**
- * Collects what works in the simulation, but not with the course's tester. The notices come from `src/sdk/go/node`.
+ * Collects what works in the simulation, but not with the course's tester. The notices come from `src/languages/go/guest/node`.
  *
  * @returns the list that gets the findings.
  */

@@ -62,7 +62,7 @@ export function testerTraits(year = 2022): TesterTraits {
   return Object.assign({}, OF_2020, ...CHANGES.filter(([since]) => since <= year).map(([, changes]) => changes));
 }
 
-/** The traits that a program in Go is told, in the order of `src/sdk/go/node/traits.go`. */
+/** The traits that a program in Go is told, in the order of `src/languages/go/guest/node/traits.go`. */
 const TOLD = [
   'callsKill',
   'sharesProcess',

@@ -1,7 +1,7 @@
 import { uniqueBy } from '../../base/group-by.ts';
 import type { Diagnostic } from '../../harness/nodes/diagnostic.ts';
-import { exportAdvice } from '../../harness/nodes/go/describe-warning.ts';
 import type { World } from '../../harness/world.ts';
+import { exportAdvice } from '../../languages/go/wasm/describe-warning.ts';
 import { placeOf } from './explain-end.ts';
 import type { Finding } from './test-run.ts';
 

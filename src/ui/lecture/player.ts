@@ -31,7 +31,7 @@ export class Player {
 
   async #play(request: PlayerRequest, signal: AbortSignal): Promise<Played | string> {
     signal.throwIfAborted();
-    const program = packagePath('dist', 'program', 'ui', 'lecture', 'player-main.js');
+    const program = packagePath('dist', 'program', 'player-main.js');
     const child = this.#child?.connected
       ? this.#child
       : fork(program, { execArgv: SHORT_LIVED_CODE, env: childEnvironment() });

@@ -53,7 +53,7 @@ func init() {
 	}
 }
 
-// The switches of src/harness/nodes/go/library-switches.ts.
+// The switches of src/languages/go/wasm/library-switches.ts.
 var remembersGob, isAside uintptr = REMEMBERS_GOB, IS_ASIDE
 
 func set(address uintptr, value uint32) { *(*uint32)(unsafe.Pointer(address)) = value }

@@ -4,7 +4,7 @@ import { appendFileSync, cpSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { killTree } from '../../../src/base/sandbox/process-tree.ts';
-import { whyNoNativeMachine } from '../../../src/submission/go/go-test/machines.ts';
+import { whyNoNativeMachine } from '../../../src/languages/go/build/go-test/machines.ts';
 import { folderWithLabs } from '../../cli/labs.ts';
 import { type Desk, HAS_SANDBOX } from '../../desk.ts';
 import { hasGo } from '../../go/has-go.ts';

@@ -22,7 +22,7 @@ import {
   gradescopeAutograder,
 } from '../../../src/class/autograders/autograder.ts';
 import { limitWarnings, sizeWarnings } from '../../../src/cli/export/platform-limits.ts';
-import { NEWEST_GO } from '../../../src/submission/go/toolchain.ts';
+import { NEWEST_GO } from '../../../src/languages/go/build/toolchain.ts';
 import { folderWith, labs, raftModule } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { lockHandout } from '../../go/lock-handout.ts';

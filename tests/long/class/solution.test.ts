@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { RunFolder } from '../../../src/class/run/run-folder.ts';
-import { whyNoNativeMachine } from '../../../src/submission/go/go-test/machines.ts';
+import { whyNoNativeMachine } from '../../../src/languages/go/build/go-test/machines.ts';
 import { type Desk, HAS_SANDBOX } from '../../desk.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { writeFiles } from '../../hand-ins.ts';

@@ -4,7 +4,7 @@ import { text } from 'node:stream/consumers';
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { remembered } from '../../../src/base/remembered.ts';
-import { whyNoNativeMachine } from '../../../src/submission/go/go-test/machines.ts';
+import { whyNoNativeMachine } from '../../../src/languages/go/build/go-test/machines.ts';
 import { hasChromium, launchChromium } from '../../chromium.ts';
 import { labs } from '../../cli/in-process.ts';
 import { HAS_TERMINAL, smallTerminal } from '../../cli/in-terminal.ts';

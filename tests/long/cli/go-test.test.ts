@@ -3,7 +3,7 @@ import { symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { findToolchain } from '../../../src/submission/go/toolchain.ts';
+import { findToolchain } from '../../../src/languages/go/build/toolchain.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith, withEditionAsN } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { whyNoNativeMachine } from '../../../src/submission/go/go-test/machines.ts';
+import { whyNoNativeMachine } from '../../../src/languages/go/build/go-test/machines.ts';
 import { labs } from '../../cli/in-process.ts';
 import { HAS_TERMINAL, inTerminal } from '../../cli/in-terminal.ts';
 import { folderWith } from '../../cli/labs.ts';

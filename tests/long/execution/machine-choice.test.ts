@@ -4,7 +4,7 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import { EDITION } from '../../../src/base/edition.ts';
 import { findRun } from '../../../src/cli/find-run.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
-import { whyNoNativeMachine } from '../../../src/submission/go/go-test/machines.ts';
+import { whyNoNativeMachine } from '../../../src/languages/go/build/go-test/machines.ts';
 import { labs } from '../../cli/in-process.ts';
 import { HAS_TERMINAL, smallTerminal } from '../../cli/in-terminal.ts';
 import { folderWith, reportedRuns } from '../../cli/labs.ts';

@@ -3,7 +3,7 @@ import { readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { EDITION } from '../../../src/base/edition.ts';
-import { whyNoNativeMachine } from '../../../src/submission/go/go-test/machines.ts';
+import { whyNoNativeMachine } from '../../../src/languages/go/build/go-test/machines.ts';
 import { folderWith, folderWithLabs } from '../../cli/labs.ts';
 import { gradesIn } from '../../example-class.ts';
 import { hasGo } from '../../go/has-go.ts';

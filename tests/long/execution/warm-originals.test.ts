@@ -1,10 +1,10 @@
 import { appendFileSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { OriginalRunner } from '../../../src/execution/go-test/original-runner.ts';
 import { IdleWorkers, type WorkerSource } from '../../../src/execution/idle-workers.ts';
+import { Originals } from '../../../src/languages/go/build/go-test/originals.ts';
+import { OriginalRunner } from '../../../src/languages/go/go-test/original-runner.ts';
 import { codeDigest } from '../../../src/submission/cached-build.ts';
-import { Originals } from '../../../src/submission/go/go-test/originals.ts';
 import { Snapshot } from '../../../src/submission/snapshot.ts';
 import { folderWith, labs } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { STYLE_BUGS } from '../../../reference/styles/bugs/index.ts';
-import { whyNoNativeMachine } from '../../../src/submission/go/go-test/machines.ts';
+import { whyNoNativeMachine } from '../../../src/languages/go/build/go-test/machines.ts';
 import { labs } from '../../cli/in-process.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { handout2026 } from '../../go/handout-2026.ts';

@@ -5,10 +5,10 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { known } from '../../../src/base/assert.ts';
 import { EDITION } from '../../../src/base/edition.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { OriginalRunner } from '../../../src/execution/go-test/original-runner.ts';
 import { explainRun } from '../../../src/failures/explain/explain-run.ts';
-import { whyNoNativeMachine } from '../../../src/submission/go/go-test/machines.ts';
-import { Originals } from '../../../src/submission/go/go-test/originals.ts';
+import { whyNoNativeMachine } from '../../../src/languages/go/build/go-test/machines.ts';
+import { Originals } from '../../../src/languages/go/build/go-test/originals.ts';
+import { OriginalRunner } from '../../../src/languages/go/go-test/original-runner.ts';
 import { labs } from '../../cli/in-process.ts';
 import { hasGo } from '../../go/has-go.ts';
 

@@ -12,8 +12,8 @@ import { wrongRestore } from '../../../src/failures/obligations/services/restore
 import { SourceFiles } from '../../../src/failures/own-code/source-files.ts';
 import { describeStep, showCommand } from '../../../src/failures/record/describe-step.ts';
 import { raftCalls } from '../../../src/failures/record/raft-calls.ts';
+import { advise } from '../../../src/languages/go/build/advise.ts';
 import { accountText, warningsOf } from '../../../src/report/losses.ts';
-import { advise } from '../../../src/submission/go/advise.ts';
 import { NO_UNCAUGHT_ERROR } from '../../../src/testkit/lab-test/failure.ts';
 import { RecordedRun } from '../../../src/testkit/lab-test/observed-run/recorded-run.ts';
 import { labs } from '../../cli/in-process.ts';

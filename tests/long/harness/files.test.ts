@@ -3,7 +3,7 @@ import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { findToolchain } from '../../../src/submission/go/toolchain.ts';
+import { findToolchain } from '../../../src/languages/go/build/toolchain.ts';
 import { labs } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
 

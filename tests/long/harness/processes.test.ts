@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { GoHost } from '../../../src/harness/nodes/go/go-host.ts';
 import { World } from '../../../src/harness/world.ts';
 import { layOut } from '../../../src/labs/mapreduce/cluster.ts';
-import { findLabTree, type LabTree } from '../../../src/submission/go/go-target.ts';
-import { loadGo } from '../../../src/submission/go/load-go.ts';
+import { findLabTree, type LabTree } from '../../../src/languages/go/build/go-target.ts';
+import { loadGo } from '../../../src/languages/go/build/load-go.ts';
+import { GoHost } from '../../../src/languages/go/wasm/go-host.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
 import { hasGo } from '../../go/has-go.ts';
 

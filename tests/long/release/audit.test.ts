@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
-import { whyNoNativeMachine } from '../../../src/submission/go/go-test/machines.ts';
+import { whyNoNativeMachine } from '../../../src/languages/go/build/go-test/machines.ts';
 import { auditScreen } from '../../audit/audit-screen.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { handout2026, VOTES_FOR_LONGER_LOG } from '../../go/handout-2026.ts';

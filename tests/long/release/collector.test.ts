@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { known } from '../../../src/base/assert.ts';
-import { GoHost } from '../../../src/harness/nodes/go/go-host.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
-import { findLabTree } from '../../../src/submission/go/go-target.ts';
-import { loadGo } from '../../../src/submission/go/load-go.ts';
+import { findLabTree } from '../../../src/languages/go/build/go-target.ts';
+import { loadGo } from '../../../src/languages/go/build/load-go.ts';
+import { GoHost } from '../../../src/languages/go/wasm/go-host.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
 import { runTest } from '../../../src/testkit/lab-test/run-test.ts';
 import { changedReference } from '../../go/changed-reference.ts';

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { RandomStream } from '../../../src/base/random.ts';
-import { findToolchain } from '../../../src/submission/go/toolchain.ts';
+import { findToolchain } from '../../../src/languages/go/build/toolchain.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { drawCommand, drawModule } from '../../go/draw-go-test.ts';

@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { GoHost } from '../../../src/harness/nodes/go/go-host.ts';
-import { GARBAGE_BYTES, LIBRARY_SWITCH } from '../../../src/harness/nodes/go/library-switches.ts';
 import type { Bundle } from '../../../src/harness/nodes/vm-host.ts';
 import { World } from '../../../src/harness/world.ts';
+import { GoHost } from '../../../src/languages/go/wasm/go-host.ts';
+import { GARBAGE_BYTES, LIBRARY_SWITCH } from '../../../src/languages/go/wasm/library-switches.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
@@ -27,7 +27,7 @@ function build(): Bundle {
     ),
   ]);
   const src = changedReference({ kvraft: null, ...Object.fromEntries(files) });
-  const urlOf = (name: string) => pathToFileURL(packagePath('dist', 'submission', 'go', `${name}.js`));
+  const urlOf = (name: string) => pathToFileURL(packagePath('dist/languages/go/build', `${name}.js`));
   const script = `import { findLabTree } from '${urlOf('go-target')}';
     import { loadGo } from '${urlOf('load-go')}';
     const built = await loadGo(findLabTree(process.cwd()), 'kvraft', undefined, undefined, { isInstrumented: true });

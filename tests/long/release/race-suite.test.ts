@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { findToolchain, minorVersion } from '../../../src/submission/go/toolchain.ts';
+import { findToolchain, minorVersion } from '../../../src/languages/go/build/toolchain.ts';
 import { folderWith, labs } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
 

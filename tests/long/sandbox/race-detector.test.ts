@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { findSandbox } from '../../../src/base/sandbox/find-sandbox.ts';
-import { OriginalRunner } from '../../../src/execution/go-test/original-runner.ts';
-import { Originals } from '../../../src/submission/go/go-test/originals.ts';
+import { Originals } from '../../../src/languages/go/build/go-test/originals.ts';
+import { OriginalRunner } from '../../../src/languages/go/go-test/original-runner.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { MACHINES } from '../../go/machines.ts';
 import { HAS_SANDBOX } from '../../hostile/grade-hostile.ts';

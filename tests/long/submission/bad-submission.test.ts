@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { findToolchain } from '../../../src/submission/go/toolchain.ts';
+import { findToolchain } from '../../../src/languages/go/build/toolchain.ts';
 import { labs } from '../../cli/in-process.ts';
 import { type Changes, changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';

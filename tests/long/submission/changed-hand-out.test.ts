@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { findLabTree, type LabTree } from '../../../src/submission/go/go-target.ts';
-import { loadGo } from '../../../src/submission/go/load-go.ts';
+import { findLabTree, type LabTree } from '../../../src/languages/go/build/go-target.ts';
+import { loadGo } from '../../../src/languages/go/build/load-go.ts';
 import { hasGo } from '../../go/has-go.ts';
 
 function newFolder(): string {

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { treeOf } from '../../../src/base/sandbox/process-tree.ts';
-import { whyNoNativeMachine } from '../../../src/submission/go/go-test/machines.ts';
+import { whyNoNativeMachine } from '../../../src/languages/go/build/go-test/machines.ts';
 import { orNothing } from '../../../src/submission/or-nothing.ts';
 import { folderWith, startLabs } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';

@@ -2,8 +2,8 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { libraryOverlay } from '../../../src/submission/go/overlay.ts';
-import { findToolchain } from '../../../src/submission/go/toolchain.ts';
+import { libraryOverlay } from '../../../src/languages/go/build/overlay.ts';
+import { findToolchain } from '../../../src/languages/go/build/toolchain.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
 

@@ -2,7 +2,7 @@ import { tmpdir } from 'node:os';
 import { expect, test } from 'vitest';
 import { LabsError } from '../../../src/base/errors.ts';
 import { machineTrouble, troubleIn } from '../../../src/base/machine-trouble.ts';
-import { exhaustedMachine } from '../../../src/submission/go/build-error.ts';
+import { exhaustedMachine } from '../../../src/languages/go/build/build-error.ts';
 import { unbuiltStatus } from '../../unbuilt-status.ts';
 
 const systemError = (code: string, syscall: string) =>

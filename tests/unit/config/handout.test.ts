@@ -3,11 +3,11 @@ import { describe, expect, test } from 'vitest';
 import { EDITION } from '../../../src/base/edition.ts';
 import { matchesGlobs } from '../../../src/base/globs.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { describeLeftOut } from '../../../src/config/handout/list-tests.ts';
 import { type ConfigRequest, loadConfig, usualParts } from '../../../src/config/load-config.ts';
 import { expandParts } from '../../../src/config/names.ts';
 import { parseToken, tokenOf } from '../../../src/execution/token.ts';
 import { COURSES } from '../../../src/labs/courses/registry.ts';
+import { describeLeftOut } from '../../../src/languages/go/handout/list-tests.ts';
 import { folderWith } from '../../cli/labs.ts';
 
 const tests = (...names: string[]) =>

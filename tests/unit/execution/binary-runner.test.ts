@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { BinaryRunner } from '../../../src/execution/go-test/binary-runner.ts';
-import { judgeOriginal } from '../../../src/execution/go-test/judge-original.ts';
+import { BinaryRunner } from '../../../src/languages/go/go-test/binary-runner.ts';
+import { judgeOriginal } from '../../../src/languages/go/go-test/judge-original.ts';
 
 const failed = { isDone: false, result: 'fail', failure: { message: 'wrong answer', stack: '', atMs: 5, event: 3 } };
 

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { HeardNotes } from '../../../src/execution/go-test/native/heard-notes.ts';
-import { KIND } from '../../../src/harness/nodes/go/variables/go-types.ts';
+import { HeardNotes } from '../../../src/languages/go/native/heard-notes.ts';
+import { KIND } from '../../../src/languages/go/wasm/variables/go-types.ts';
 
 const text = (words: string) => [words.length, ...Buffer.from(words)];
 const note = (kind: string, values: number[]) => [...text(kind), 1, 0, 0, ...values];

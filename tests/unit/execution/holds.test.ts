@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { killed } from '../../../src/execution/go-test/messages.ts';
-import { decodeHold, drawnHolds } from '../../../src/execution/go-test/native/hold-plan.ts';
 import { blameHold } from '../../../src/execution/holds/blame-hold.ts';
-import { blameNatively } from '../../../src/execution/holds/blame-natively.ts';
 import { withHoldRuns } from '../../../src/execution/holds/hold-runs.ts';
+import { killed } from '../../../src/languages/go/go-test/messages.ts';
+import { blameNatively } from '../../../src/languages/go/native/blame-natively.ts';
+import { decodeHold, drawnHolds } from '../../../src/languages/go/native/hold-plan.ts';
 import { isHeldOriginal } from '../../../src/verdict/run-result.ts';
 import { judgeRun } from '../../../src/verdict/run-rulings.ts';
 import { nameOf, OURS, originals, playAll, runWith, SEARCHING } from './scheduled.ts';

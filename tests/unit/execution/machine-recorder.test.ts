@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { HarnessBug, known } from '../../../src/base/assert.ts';
-import { MachineRecorder } from '../../../src/testkit/servers/noted-run/machine-recorder.ts';
+import { MachineRecorder } from '../../../src/languages/go/noted-run/machine-recorder.ts';
 
 function afterNoteOf(process) {
   const recorder = new MachineRecorder(false);

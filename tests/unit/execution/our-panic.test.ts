@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { judgeOriginal } from '../../../src/execution/go-test/judge-original.ts';
-import { killed } from '../../../src/execution/go-test/messages.ts';
-import { TestReports } from '../../../src/harness/nodes/go/machine/test-reports.ts';
+import { judgeOriginal } from '../../../src/languages/go/go-test/judge-original.ts';
+import { killed } from '../../../src/languages/go/go-test/messages.ts';
+import { TestReports } from '../../../src/languages/go/wasm/machine/test-reports.ts';
 
 const BOUNDS = 'panic: runtime error: index out of range [3] with length 3';
 const NIL = 'panic: runtime error: invalid memory address or nil pointer dereference';

@@ -5,8 +5,8 @@ import { snapshotTakenIn } from '../../../src/failures/obligations/raft/raft-var
 import { violationsIn } from '../../../src/failures/obligations/raft/violations.ts';
 import { needlessElections } from '../../../src/failures/waits/election-waits.ts';
 import { reachedAt } from '../../../src/failures/waits/live-groups.ts';
+import { learnRoles } from '../../../src/languages/go/noted-run/learn-roles.ts';
 import { RecordedRun } from '../../../src/testkit/lab-test/observed-run/recorded-run.ts';
-import { learnRoles } from '../../../src/testkit/servers/noted-run/learn-roles.ts';
 
 const SERVERS = ['server 0', 'server 1', 'server 2'];
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { judgeOriginal } from '../../../src/execution/go-test/judge-original.ts';
-import { killed } from '../../../src/execution/go-test/messages.ts';
 import { framesIn, placesOfStack } from '../../../src/failures/explain/place-of-stack.ts';
+import { judgeOriginal } from '../../../src/languages/go/go-test/judge-original.ts';
+import { killed } from '../../../src/languages/go/go-test/messages.ts';
 import { explainDeath } from '../../../src/testkit/lab-test/explain-death.ts';
 
 test('a busy loop in a test that has failed is the place, and the tester’s line is none', () => {

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { FLAGS, Shadow, WRITES } from '../../../src/harness/nodes/go/races/shadow.ts';
+import { FLAGS, Shadow, WRITES } from '../../../src/languages/go/wasm/races/shadow.ts';
 import { checkProperty } from '../../property.ts';
 
 const MANY = 5_000;

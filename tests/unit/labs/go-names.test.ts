@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { GO_WORDING } from '../../../src/submission/go/advise.ts';
+import { GO_WORDING } from '../../../src/languages/go/build/advise.ts';
 import { LoadedSubmission } from '../../../src/submission/loaded-submission.ts';
 import { withGoNames } from '../../../src/testkit/lab-test/go-names.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { describeLostLock, describeStall } from '../../../src/harness/nodes/go/describe-stall.ts';
-import { describeWarning } from '../../../src/harness/nodes/go/describe-warning.ts';
 import type { SimNode } from '../../../src/harness/nodes/sim-node.ts';
+import { describeLostLock, describeStall } from '../../../src/languages/go/wasm/describe-stall.ts';
+import { describeWarning } from '../../../src/languages/go/wasm/describe-warning.ts';
 import { conditionsOf } from '../../../src/testkit/lab-test/conditions.ts';
 import { signatureOf } from '../../../src/testkit/lab-test/signature.ts';
 import type { RunFailure } from '../../../src/testkit/lab-test/test-run.ts';

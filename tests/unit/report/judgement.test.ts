@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { headlineOf } from '../../../src/execution/go-test/headline-of.ts';
+import { headlineOf } from '../../../src/languages/go/go-test/headline-of.ts';
 import { makePlan } from '../../../src/plan/make-plan.ts';
 import { runContext } from '../../../src/plan/plan.ts';
 import { causesOf } from '../../../src/report/causes.ts';

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { known } from '../../../src/base/assert.ts';
-import { findLabTree } from '../../../src/submission/go/go-target.ts';
-import { findSuspects } from '../../../src/submission/go/signatures/blame-signature.ts';
-import { readSignature } from '../../../src/submission/go/signatures/declarations.ts';
-import { differencesIn } from '../../../src/submission/go/signatures/differences.ts';
-import { misfitOf } from '../../../src/submission/go/signatures/misfit.ts';
-import { calledPackages } from '../../../src/submission/go/signatures/tester-calls.ts';
+import { findLabTree } from '../../../src/languages/go/build/go-target.ts';
+import { findSuspects } from '../../../src/languages/go/build/signatures/blame-signature.ts';
+import { readSignature } from '../../../src/languages/go/build/signatures/declarations.ts';
+import { differencesIn } from '../../../src/languages/go/build/signatures/differences.ts';
+import { misfitOf } from '../../../src/languages/go/build/signatures/misfit.ts';
+import { calledPackages } from '../../../src/languages/go/build/signatures/tester-calls.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 

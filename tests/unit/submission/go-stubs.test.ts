@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { known } from '../../../src/base/assert.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { goStub } from '../../../src/submission/go/go-submission.ts';
-import { findLabTree } from '../../../src/submission/go/go-target.ts';
+import { goStub } from '../../../src/languages/go/build/go-submission.ts';
+import { findLabTree } from '../../../src/languages/go/build/go-target.ts';
 import { folderWith } from '../../cli/labs.ts';
 
 const STUB = `package raft

@@ -1,10 +1,17 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { NETWORK_PATCHES, TEST_PATCHES } from '../../../src/submission/go/go-test/test-patches.ts';
-import { GoLibrary } from '../../../src/submission/go/patches/go-library.ts';
-import { PATCHES } from '../../../src/submission/go/patches/patches.ts';
-import { howToGetGo, isLater, isTested, isTooOld, NEWEST_GO, releaseOf } from '../../../src/submission/go/toolchain.ts';
+import { NETWORK_PATCHES, TEST_PATCHES } from '../../../src/languages/go/build/go-test/test-patches.ts';
+import {
+  howToGetGo,
+  isLater,
+  isTested,
+  isTooOld,
+  NEWEST_GO,
+  releaseOf,
+} from '../../../src/languages/go/build/toolchain.ts';
+import { GoLibrary } from '../../../src/languages/go/patches/go-library.ts';
+import { PATCHES } from '../../../src/languages/go/patches/patches.ts';
 import { folderWith } from '../../cli/labs.ts';
 
 it.each([
@@ -46,7 +53,7 @@ it('a patch finds a function whatever its variables are called, and names one th
 });
 
 it('the README of the Go build lists every patch, and the action pins the newest Go', () => {
-  const rows = readFileSync(packagePath('src/submission/go/README.md'), 'utf8').matchAll(/^\| `([a-z-]+)` \|/gm);
+  const rows = readFileSync(packagePath('src/languages/go/build/README.md'), 'utf8').matchAll(/^\| `([a-z-]+)` \|/gm);
   expect([...rows].map(([, name]) => name)).toEqual([
     ...new Set([...PATCHES, ...TEST_PATCHES, ...NETWORK_PATCHES].map(({ name }) => name)),
   ]);

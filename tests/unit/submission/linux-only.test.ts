@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { linuxOnly } from '../../../src/submission/go/linux-only.ts';
+import { linuxOnly } from '../../../src/languages/go/build/linux-only.ts';
 import { folderWith } from '../../cli/labs.ts';
 
 const top = folderWith({

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { NEWEST_GO } from '../../../src/submission/go/toolchain.ts';
+import { NEWEST_GO } from '../../../src/languages/go/build/toolchain.ts';
 import { folderWith } from '../../cli/labs.ts';
 
 /** A `go` that only answers `go env`, and pretends to switch to any release unless it is offline. */
@@ -17,7 +17,7 @@ esac
 printf '%s\\n' "$version" "$HOME/root" "$HOME/cache" "$HOME/modules" off "$HOME/settings"
 `;
 
-const PROGRAM = `import { findToolchain } from '${pathToFileURL(packagePath('dist', 'submission', 'go', 'toolchain.js'))}';
+const PROGRAM = `import { findToolchain } from '${pathToFileURL(packagePath('dist/languages/go/build', 'toolchain.js'))}';
 console.log(findToolchain().version, process.env.GOTOOLCHAIN);`;
 
 function choose(env: Record<string, string>, files: Record<string, string> = {}) {

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { layOver } from '../../../src/languages/go/handout/lay-over.ts';
 import { cachedBuild } from '../../../src/submission/cached-build.ts';
-import { layOver } from '../../../src/submission/handout/lay-over.ts';
 import { PrivateFolder } from '../../../src/submission/private-folder.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { writeFiles } from '../../hand-ins.ts';

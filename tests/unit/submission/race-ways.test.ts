@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { WAYS } from '../../../src/harness/nodes/data-race.ts';
-import { wayOf } from '../../../src/submission/go/instrument/race-hooks.ts';
+import { wayOf } from '../../../src/languages/go/build/instrument/race-hooks.ts';
 
 test.each([
   ['sync.__Mutex_.Lock', 'sync'],

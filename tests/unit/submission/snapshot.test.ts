@@ -2,8 +2,8 @@ import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSyn
 import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { realPath } from '../../../src/base/paths.ts';
-import { buildPaths } from '../../../src/submission/go/go-command.ts';
-import { watchModule } from '../../../src/submission/go/module-outline.ts';
+import { buildPaths } from '../../../src/languages/go/build/go-command.ts';
+import { watchModule } from '../../../src/languages/go/build/module-outline.ts';
 import { removeOlder } from '../../../src/submission/prune-cache.ts';
 import { Snapshot } from '../../../src/submission/snapshot.ts';
 import { folderWith } from '../../cli/labs.ts';

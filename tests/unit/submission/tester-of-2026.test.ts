@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { hasTesterOf2026 } from '../../../src/submission/go/go-target.ts';
+import { hasTesterOf2026 } from '../../../src/languages/go/build/go-target.ts';
 import { folderWith } from '../../cli/labs.ts';
 
 test.each([

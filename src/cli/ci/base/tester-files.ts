@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, posix, sep } from 'node:path';
 import { matchesGlobs } from '../../../base/globs.ts';
 import { realPath } from '../../../base/paths.ts';
-import { studentGlobs } from '../../../config/handout/student-globs.ts';
+import { studentGlobs } from '../../../languages/go/handout/student-globs.ts';
 import type { Plan } from '../../../plan/plan.ts';
 import { labTreeOf, type Workspace } from '../../../plan/workspace.ts';
 import type { Tree } from './tree.ts';

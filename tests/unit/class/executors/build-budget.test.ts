@@ -5,7 +5,7 @@ import { BuildBudget } from '../../../../src/class/executors/build-budget.ts';
 import { LabCode } from '../../../../src/class/executors/lab-code.ts';
 import { UnitWorker } from '../../../../src/class/executors/unit-worker.ts';
 import { RAFT_ENTRY } from '../../../../src/labs/raft/entry.ts';
-import { explainBuildError } from '../../../../src/submission/go/build-error.ts';
+import { explainBuildError } from '../../../../src/languages/go/build/build-error.ts';
 import { folderWith } from '../../../cli/labs.ts';
 import { unbuiltStatus } from '../../../unbuilt-status.ts';
 import { SPEC } from '../grades/small-class.ts';

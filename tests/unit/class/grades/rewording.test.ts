@@ -7,7 +7,7 @@ import { ClassResults } from '../../../../src/class/record/class-results.ts';
 import { unitsOf } from '../../../../src/class/record/units.ts';
 import { blameHarness } from '../../../../src/execution/machine-errors.ts';
 import { unbuiltRun } from '../../../../src/execution/unbuilt-run.ts';
-import { unsupportedGo } from '../../../../src/submission/go/toolchain.ts';
+import { unsupportedGo } from '../../../../src/languages/go/build/toolchain.ts';
 import { unfinishedBuild } from '../../../../src/submission/unfinished-build.ts';
 import { electionSafety } from '../../../../src/testkit/contract/raft.ts';
 import { explainDeath } from '../../../../src/testkit/lab-test/explain-death.ts';

@@ -8,8 +8,8 @@ import { findStudentFiles, layoutOf } from '../../../../src/class/intake/student
 import { storeFiles } from '../../../../src/class/intake/submission-files.ts';
 import { unbuiltRun } from '../../../../src/execution/unbuilt-run.ts';
 import { RAFT_ENTRY } from '../../../../src/labs/raft/entry.ts';
+import { isBegunGoFile } from '../../../../src/languages/go/build/begun-files.ts';
 import { SIGNS } from '../../../../src/submission/find-submission.ts';
-import { isBegunGoFile } from '../../../../src/submission/go/begun-files.ts';
 import { reviewItemOf } from '../../../../src/verdict/hand-in.ts';
 import { folderWith } from '../../../cli/labs.ts';
 import { type Files, writeFiles } from '../../../hand-ins.ts';

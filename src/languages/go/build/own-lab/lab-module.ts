@@ -1,0 +1,77 @@
+import { existsSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { readSource } from '../../../../submission/glomers/find-programs.ts';
+import { type LabBundle, LoadedSubmission } from '../../../../submission/loaded-submission.ts';
+import { orNothing } from '../../../../submission/or-nothing.ts';
+import type { LoadOptions, Stub, Submission, SubmissionKind } from '../../../../submission/submission.ts';
+import type { LabEntry } from '../../../../testkit/lab-test/lab-entry.ts';
+import { localModules } from '../../glomers/go-module.ts';
+import { advise } from '../advise.ts';
+import { goFiles } from '../source-files.ts';
+import { findToolchain } from '../toolchain.ts';
+import { labPackageBundle, labPackageChangedAtMs, labPackageStub } from './lab-package.ts';
+
+/** The declarations that students get. The build replaces them. */
+const DECLARATIONS = 'lab/lab.go';
+
+export const LAB_MODULE: SubmissionKind = {
+  // Every module has the signs of Go.
+  signs: [],
+  find(folder) {
+    const has = (path: string): boolean => existsSync(join(folder, path));
+    // MIT's handout may have a package for a lecturer's lab, too, and builds it itself.
+    if (!has('go.mod') || has('labrpc')) return undefined;
+    return has(DECLARATIONS) || usesDeclarations(folder) ? new LabModule(folder) : undefined;
+  },
+};
+
+function usesDeclarations(root: string): boolean {
+  const folders = readdirSync(root, { withFileTypes: true }).filter((each) => each.isDirectory());
+  return folders.some(({ name }) =>
+    orNothing(() => goFiles(join(root, name)))?.some((file) => {
+      const text = readSource(join(root, name, file));
+      return text.includes('/lab"') && text.includes('lab.Env');
+    }),
+  );
+}
+
+/** A Go module with one package for each of a lecturer's labs. */
+export class LabModule implements Submission {
+  readonly language = 'Go';
+  readonly courseId = undefined;
+  /** A lab's seeds are the same in every language. */
+  readonly slowness = 1;
+  readonly folder: string;
+
+  constructor(folder: string) {
+    this.folder = folder;
+  }
+
+  get goVersion(): string {
+    return findToolchain().version;
+  }
+
+  partsIn(): string[] {
+    return ['all'];
+  }
+
+  stubOf(lab: LabEntry): Stub | undefined {
+    return labPackageStub(this.folder, lab);
+  }
+
+  changedAtMs(lab: LabEntry): number {
+    return labPackageChangedAtMs(this.folder, lab);
+  }
+
+  movedTo(there: (path: string) => string): Submission {
+    return new LabModule(there(this.folder));
+  }
+
+  async load(labs: readonly LabEntry[], options: LoadOptions = {}): Promise<LoadedSubmission> {
+    const root = this.folder;
+    const module = { root, moduleFolder: root, localModules: localModules(root, root) };
+    const bundles = new Map<string, LabBundle>();
+    for (const lab of labs) bundles.set(lab.name, await labPackageBundle(module, lab, options));
+    return new LoadedSubmission(root, labs, bundles, { hasGoNames: false, advise });
+  }
+}
