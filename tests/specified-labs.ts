@@ -3,9 +3,9 @@ import { afterAll, expect } from 'vitest';
 import { packagePath } from '../src/base/package-path.ts';
 import { TestRunner } from '../src/execution/test-runner.ts';
 import type { Variation } from '../src/harness/variation.ts';
+import { TypeScriptSubmission } from '../src/languages/typescript/build/typescript-submission.ts';
 import { entryOf } from '../src/scenarios/own-lab/record.ts';
 import { scenarioTest } from '../src/scenarios/with-scenarios.ts';
-import { TypeScriptSubmission } from '../src/submission/typescript/typescript-submission.ts';
 import type { FieldKinds } from '../src/testkit/lab-test/user-scenario.ts';
 import { compile } from './user-scenarios.ts';
 

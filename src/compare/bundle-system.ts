@@ -6,10 +6,10 @@ import { LabsError } from '../base/errors.ts';
 import { packagePath } from '../base/package-path.ts';
 import { realPath } from '../base/paths.ts';
 import { findReference, HOW_TO_GET_REFERENCE, referencePath } from '../base/reference-path.ts';
-import type { Bundle } from '../harness/nodes/vm-host.ts';
+import { REALM_SCRIPT } from '../languages/typescript/build/bundle.ts';
+import type { Bundle } from '../languages/typescript/vm-host.ts';
 import { loadReference } from '../selfcheck/load-reference.ts';
 import { applyPatches, patchedSources, type SourcePatch } from '../submission/source-patch.ts';
-import { REALM_SCRIPT } from '../submission/typescript/bundle.ts';
 
 /** Finds the SDK by its name, wherever the systems are installed. */
 const sdk: Plugin = {

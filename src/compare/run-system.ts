@@ -1,6 +1,6 @@
 import type { Host } from '../harness/nodes/host.ts';
-import { VmHost } from '../harness/nodes/vm-host.ts';
 import { World } from '../harness/world.ts';
+import { VmHost } from '../languages/typescript/vm-host.ts';
 import { RunDriver } from './run-driver.ts';
 import type { RunPlan } from './run-plan.ts';
 import { Deployment, type System } from './system.ts';

@@ -1,4 +1,4 @@
-import { PROBES } from '../harness/nodes/variables/typescript/instrumented-bundle.ts';
+import { PROBES } from '../languages/typescript/variables/instrumented-bundle.ts';
 
 /** The texts before and after a piece of code. */
 export type Wrapping = readonly [before: string, after: string];
@@ -37,7 +37,7 @@ const GO: Language = {
   helpers: '',
 };
 
-/** See `src/harness/nodes/prelude/reading-probes.ts`. A bundle also runs without probes, as when it is loaded. */
+/** See `src/languages/typescript/prelude/reading-probes.ts`. A bundle also runs without probes, as when it is loaded. */
 const TYPESCRIPT: Language = {
   name: 'TypeScript',
   fails: 'throws',

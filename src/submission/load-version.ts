@@ -1,10 +1,10 @@
 import { LabsError } from '../base/errors.ts';
+import { BundleSourceMap } from '../languages/typescript/build/bundle-source-map.ts';
 import type { LabEntry } from '../testkit/lab-test/lab-entry.ts';
 import { errorAtHome, stacksAtHome } from './home-paths.ts';
 import { type LabBundle, LoadedSubmission } from './loaded-submission.ts';
 import { type Copy, Snapshot } from './snapshot.ts';
 import type { LoadOptions, Submission } from './submission.ts';
-import { BundleSourceMap } from './typescript/bundle-source-map.ts';
 
 /** Reads the sources of a submission. */
 export function snapshotOf({ folder, top = folder, language }: Submission): Snapshot {

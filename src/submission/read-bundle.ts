@@ -1,7 +1,7 @@
-import type { Bundle } from '../harness/nodes/vm-host.ts';
+import { BUNDLE_NAME } from '../languages/typescript/build/bundle-source-map.ts';
+import type { Bundle } from '../languages/typescript/vm-host.ts';
 import { readCached } from './cache.ts';
 import type { BundleFiles } from './loaded-submission.ts';
-import { BUNDLE_NAME } from './typescript/bundle-source-map.ts';
 
 /** Reads a bundle for a host. A module in WebAssembly is bytes, one for each character. @throws LabsError as {@link readCached} does. */
 export function readBundle({ codePath }: BundleFiles): Bundle {

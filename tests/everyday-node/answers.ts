@@ -1,9 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { findTest } from '../../src/config/names.ts';
-import { VmHost } from '../../src/harness/nodes/vm-host.ts';
 import { findCourse } from '../../src/labs/courses/registry.ts';
-import { bundleSubmission } from '../../src/submission/typescript/bundle.ts';
+import { bundleSubmission } from '../../src/languages/typescript/build/bundle.ts';
+import { VmHost } from '../../src/languages/typescript/vm-host.ts';
 import { runTest } from '../../src/testkit/lab-test/run-test.ts';
 import { folderWith, IDLE_RAFT, raftModule } from '../cli/labs.ts';
 

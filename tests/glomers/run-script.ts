@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { VmHost } from '../../src/harness/nodes/vm-host.ts';
-import { bundleSubmission } from '../../src/submission/typescript/bundle.ts';
+import { bundleSubmission } from '../../src/languages/typescript/build/bundle.ts';
+import { VmHost } from '../../src/languages/typescript/vm-host.ts';
 import type { LabTest } from '../../src/testkit/lab-test/lab-test.ts';
 import { isRefuted } from '../../src/testkit/lab-test/observations/observation.ts';
 import { observedRun } from '../../src/testkit/lab-test/observed-run/observed-run.ts';

@@ -1,7 +1,7 @@
 import { transformSync } from 'esbuild';
 import { expect, test } from 'vitest';
-import { ReadingProbes } from '../../src/harness/nodes/prelude/reading-probes.ts';
-import { watchedBundle, withoutProbes } from '../../src/harness/nodes/variables/typescript/watched-bundle.ts';
+import { ReadingProbes } from '../../src/languages/typescript/prelude/reading-probes.ts';
+import { watchedBundle, withoutProbes } from '../../src/languages/typescript/variables/watched-bundle.ts';
 import { ProbePlan } from '../../src/prints/probe-plan.ts';
 import { unknownStatements } from './unknown-statements.ts';
 

@@ -2,7 +2,7 @@ import { SourceMap } from 'node:module';
 import { parse as parseModule } from 'acorn';
 import { transformSync } from 'esbuild';
 import { parse } from '../../src/failures/source/parse.ts';
-import { instrumentBundle } from '../../src/harness/nodes/variables/typescript/instrument-bundle.ts';
+import { instrumentBundle } from '../../src/languages/typescript/variables/instrument-bundle.ts';
 
 /** The statements of a file that the instrumenter numbers, and the lines of those that the reader of sources lacks. */
 export function unknownStatements(source: string): { numbered: number; unknown: string[] } {

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { packagePath } from '../../base/package-path.ts';
-import { PACKAGES_ARCHIVE } from '../../submission/typescript/course-packages.ts';
+import { PACKAGES_ARCHIVE } from '../../languages/typescript/build/course-packages.ts';
 
 /** The parts from which an autograder for another system is made. */
 export interface AutograderParts {

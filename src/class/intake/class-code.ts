@@ -1,10 +1,10 @@
 import { resolve } from 'node:path';
 import { remembered } from '../../base/remembered.ts';
+import { hiddenSourceNotes } from '../../languages/typescript/build/hidden-sources.ts';
 import { withProgress } from '../../report/with-progress.ts';
 import { findSubmission } from '../../submission/find-submission.ts';
 import { orNothing } from '../../submission/or-nothing.ts';
 import type { Places, Submission } from '../../submission/submission.ts';
-import { hiddenSourceNotes } from '../../submission/typescript/hidden-sources.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import type { GradeSpec } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';

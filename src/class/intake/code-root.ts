@@ -5,9 +5,9 @@ import { decodeText } from '../../base/decode-text.ts';
 import { orElse } from '../../base/or-else.ts';
 import { CONFIG_NAME } from '../../config/config-name.ts';
 import { parseJson } from '../../config/parse-json.ts';
+import { asSettings } from '../../languages/typescript/build/read-settings.ts';
 import { codeFolderIn } from '../../submission/code-folders.ts';
 import type { Sign } from '../../submission/submission.ts';
-import { asSettings } from '../../submission/typescript/read-settings.ts';
 
 type Files = ReadonlyMap<string, Buffer>;
 

@@ -2,8 +2,8 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node
 import { join, relative, sep } from 'node:path';
 import { listNames } from '../../base/first-names.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
-import { packCoursePackages, unpackPackages } from '../../submission/typescript/course-packages.ts';
-import { packageOf } from '../../submission/typescript/npm-packages.ts';
+import { packCoursePackages, unpackPackages } from '../../languages/typescript/build/course-packages.ts';
+import { packageOf } from '../../languages/typescript/build/npm-packages.ts';
 
 /**
  * Copies the course's npm packages into a run folder, above the code of the submissions. There, replay lines find them as

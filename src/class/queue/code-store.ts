@@ -6,7 +6,7 @@ import type { Redis } from 'ioredis';
 import * as z from 'zod';
 import { writeWhole } from '../../base/write-whole.ts';
 import { CARRIED_MODULES } from '../../languages/go/build/staff-modules.ts';
-import { unpackPackages } from '../../submission/typescript/course-packages.ts';
+import { unpackPackages } from '../../languages/typescript/build/course-packages.ts';
 import { staysInside } from '../intake/read-in-sandbox.ts';
 import { BYTES_MAX, digestOf, OF_VENDOR, readWithVendor, storeFiles } from '../intake/submission-files.ts';
 import { sha256 } from '../record/grade-spec.ts';

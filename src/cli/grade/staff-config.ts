@@ -9,12 +9,12 @@ import { shellWord } from '../../base/shell-word.ts';
 import { pathsInRoster } from '../../class/people/roster.ts';
 import { CONFIG_NAME } from '../../config/config-name.ts';
 import { parseJson } from '../../config/parse-json.ts';
+import { foldersAbove } from '../../languages/typescript/build/folders-above.ts';
+import { conventionalModule } from '../../languages/typescript/build/locate.ts';
 import { topOfCode } from '../../plan/scenarios/origins.ts';
 import { SIGNS } from '../../submission/find-submission.ts';
 import { findPrograms } from '../../submission/glomers/find-programs.ts';
 import { orNothing } from '../../submission/or-nothing.ts';
-import { foldersAbove } from '../../submission/typescript/folders-above.ts';
-import { conventionalModule } from '../../submission/typescript/locate.ts';
 
 const ofStudents = z.object({ studentFiles: z.array(z.string()) }).partial();
 const places = ofStudents

@@ -4,13 +4,13 @@ import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
 import { type Player, playTest } from '../../execution/play-test.ts';
 import { ScheduledRuns } from '../../execution/schedule/scheduled-runs.ts';
-import { VmHost } from '../../harness/nodes/vm-host.ts';
+import { BUNDLE_NAME } from '../../languages/typescript/build/bundle-source-map.ts';
+import { VmHost } from '../../languages/typescript/vm-host.ts';
 import { runsOf } from '../../plan/plan.ts';
 import type { RoundListener, TestRound } from '../../round/test-round.ts';
 import { playableTest } from '../../scenarios/play/playable-test.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
 import { readBundle } from '../../submission/read-bundle.ts';
-import { BUNDLE_NAME } from '../../submission/typescript/bundle-source-map.ts';
 import { observedRun } from '../../testkit/lab-test/observed-run/observed-run.ts';
 import type { FinishedRun, PlannedRun } from '../../verdict/run-result.ts';
 

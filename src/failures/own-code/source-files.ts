@@ -2,8 +2,8 @@ import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { shownPath } from '../../base/paths.ts';
 import { shownLine } from '../../base/shown-text.ts';
+import { isInPackage } from '../../languages/typescript/build/npm-packages.ts';
 import type { StackMap } from '../../submission/stack-map.ts';
-import { isInPackage } from '../../submission/typescript/npm-packages.ts';
 
 /** Longer files are not shown: nobody wrote them by hand. */
 const SOURCE_BYTES_MAX = 400_000;

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { isOutside, realPath } from '../../base/paths.ts';
 import { findLabTree } from '../../languages/go/build/go-target.ts';
-import { foldersAbove } from '../../submission/typescript/folders-above.ts';
+import { foldersAbove } from '../../languages/typescript/build/folders-above.ts';
 import { type CodeOptions, type PlanCommand, type ScenarioOrigins, wantsSandbox } from '../options.ts';
 import type { Confinement } from './run-steps.ts';
 

@@ -17,10 +17,10 @@ import {
 } from '../../base/sandbox/sandbox.ts';
 import { scriptProgram } from '../../base/sandbox/sandboxed-script.ts';
 import { shownText } from '../../base/shown-text.ts';
+import { bundlerPath } from '../../languages/typescript/build/bundler-path.ts';
 import { isDeclarable } from '../../scenarios/declaration.ts';
 import { CHILD_SCRIPT } from '../../scenarios/realms/turns.ts';
 import type { ScenarioOptions } from '../../sdk/scenario.ts';
-import { bundlerPath } from '../../submission/typescript/bundler-path.ts';
 import type { DeclaredLab, ScenarioScript } from '../../testkit/lab-test/user-scenario.ts';
 
 /** The files that scenarios may import in the sandbox. */

@@ -6,8 +6,8 @@ import { type Output, signedTransaction, type Transaction } from '../../../refer
 import { bundleSystem } from '../../../src/compare/bundle-system.ts';
 import { HashPower } from '../../../src/harness/machine/hash-power.ts';
 import type { SimNode } from '../../../src/harness/nodes/sim-node.ts';
-import { type Bundle, VmHost } from '../../../src/harness/nodes/vm-host.ts';
 import { World } from '../../../src/harness/world.ts';
+import { type Bundle, VmHost } from '../../../src/languages/typescript/vm-host.ts';
 
 /** A chain with a block every ten seconds, which takes 128 hashes on average. */
 export const QUICK_CHAIN: ChainOptions = {

@@ -6,7 +6,7 @@ import { runSystem } from '../../../src/compare/run-system.ts';
 import { SYSTEMS } from '../../../src/compare/systems/registry.ts';
 import { TOPOLOGIES } from '../../../src/compare/topology.ts';
 import { WORKLOADS } from '../../../src/compare/workloads/registry.ts';
-import { VmHost } from '../../../src/harness/nodes/vm-host.ts';
+import { VmHost } from '../../../src/languages/typescript/vm-host.ts';
 import type { SourcePatch } from '../../../src/submission/source-patch.ts';
 
 export interface PlanNames {

@@ -5,12 +5,12 @@ import { placesOf } from '../../../src/harness/nodes/effects/read-effects.ts';
 import { isOutOfMemory } from '../../../src/harness/nodes/out-of-buffers.ts';
 import { EVENT } from '../../../src/harness/nodes/protocol.ts';
 import { NodeError } from '../../../src/harness/nodes/sim-node.ts';
-import type { Bundle } from '../../../src/harness/nodes/vm-host.ts';
 import { World } from '../../../src/harness/world.ts';
 import { GoStackMap } from '../../../src/languages/go/build/go-stack-map.ts';
 import { findLabTree, type LabTree } from '../../../src/languages/go/build/go-target.ts';
 import { loadGo } from '../../../src/languages/go/build/load-go.ts';
 import { GoHost } from '../../../src/languages/go/wasm/go-host.ts';
+import type { Bundle } from '../../../src/languages/typescript/vm-host.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
 import { hasGo } from '../../go/has-go.ts';
 

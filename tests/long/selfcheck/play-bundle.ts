@@ -1,7 +1,7 @@
 import { known } from '../../../src/base/assert.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
-import type { Bundle } from '../../../src/harness/nodes/vm-host.ts';
+import type { Bundle } from '../../../src/languages/typescript/vm-host.ts';
 import { findSubmission } from '../../../src/submission/find-submission.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
 import type { LoadOptions } from '../../../src/submission/submission.ts';

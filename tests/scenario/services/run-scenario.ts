@@ -1,10 +1,10 @@
 import { packagePath } from '../../../src/base/package-path.ts';
 import type { Variation } from '../../../src/harness/variation.ts';
 import { TESTS } from '../../../src/labs/registry.ts';
+import { bundleSubmission } from '../../../src/languages/typescript/build/bundle.ts';
+import { BUNDLE_NAME } from '../../../src/languages/typescript/build/bundle-source-map.ts';
+import { locateEntry } from '../../../src/languages/typescript/build/locate.ts';
 import type { LabBug } from '../../../src/selfcheck/planted-bug.ts';
-import { bundleSubmission } from '../../../src/submission/typescript/bundle.ts';
-import { BUNDLE_NAME } from '../../../src/submission/typescript/bundle-source-map.ts';
-import { locateEntry } from '../../../src/submission/typescript/locate.ts';
 import type { LabTest } from '../../../src/testkit/lab-test/lab-test.ts';
 import type { Aspect } from '../../../src/testkit/lab-test/observed-run/observed-run.ts';
 import type { TestRun } from '../../../src/testkit/lab-test/test-run.ts';

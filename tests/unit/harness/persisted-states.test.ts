@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { commonPrefixLength } from '../../../src/harness/nodes/prelude/persister.ts';
 import { StepEffects } from '../../../src/harness/step-effects.ts';
+import { commonPrefixLength } from '../../../src/languages/typescript/prelude/persister.ts';
 import { checkProperty } from '../../property.ts';
 import { simulate } from './small-world.ts';
 

@@ -1,7 +1,7 @@
 import type { SimNode } from '../../../src/harness/nodes/sim-node.ts';
-import { VmHost } from '../../../src/harness/nodes/vm-host.ts';
 import { World } from '../../../src/harness/world.ts';
 import type { WorldOptions } from '../../../src/harness/world-options.ts';
+import { VmHost } from '../../../src/languages/typescript/vm-host.ts';
 
 /** Runs a function as on a version of Node without a synchronous drain. */
 export async function withoutDrain<T>(run: () => Promise<T>): Promise<T> {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { HarnessBug } from '../../../src/base/assert.ts';
 import { NodeError } from '../../../src/harness/nodes/sim-node.ts';
-import { loadBundle, VmHost } from '../../../src/harness/nodes/vm-host.ts';
+import { loadBundle, VmHost } from '../../../src/languages/typescript/vm-host.ts';
 import { type Reply, type SmallWorld, simulate, withoutDrain } from './small-world.ts';
 
 /** The error that ends a world in which the program `faulty` runs as node `b`. */

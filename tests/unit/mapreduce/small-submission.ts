@@ -1,12 +1,12 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { VmHost } from '../../../src/harness/nodes/vm-host.ts';
 import type { Variation } from '../../../src/harness/variation.ts';
 import { MAPREDUCE_ENTRY } from '../../../src/labs/mapreduce/entry.ts';
 import { MAPREDUCE_SEARCH } from '../../../src/labs/mapreduce/search/search.ts';
 import { definedTests } from '../../../src/labs/registry.ts';
-import { bundleSubmission } from '../../../src/submission/typescript/bundle.ts';
+import { bundleSubmission } from '../../../src/languages/typescript/build/bundle.ts';
+import { VmHost } from '../../../src/languages/typescript/vm-host.ts';
 import type { LabTest } from '../../../src/testkit/lab-test/lab-test.ts';
 import { runTest } from '../../../src/testkit/lab-test/run-test.ts';
 import type { TestRun } from '../../../src/testkit/lab-test/test-run.ts';

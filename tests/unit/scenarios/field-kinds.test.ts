@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { TestRunner } from '../../../src/execution/test-runner.ts';
+import { TypeScriptSubmission } from '../../../src/languages/typescript/build/typescript-submission.ts';
 import { entryOf } from '../../../src/scenarios/own-lab/record.ts';
 import { scenarioTest } from '../../../src/scenarios/with-scenarios.ts';
 import { allowedKinds } from '../../../src/selfcheck/allowed-kinds.ts';
 import { DeclaredKinds } from '../../../src/selfcheck/declared-kinds.ts';
-import { TypeScriptSubmission } from '../../../src/submission/typescript/typescript-submission.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { checkProperty } from '../../property.ts';
 import { compile } from '../../user-scenarios.ts';

@@ -3,10 +3,10 @@ import { afterAll, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { rankingsOf } from '../../../src/class/grades/rankings.ts';
 import { TestRunner } from '../../../src/execution/test-runner.ts';
+import { TypeScriptSubmission } from '../../../src/languages/typescript/build/typescript-submission.ts';
 import { measuresOf } from '../../../src/report/measures.ts';
 import { entryOf } from '../../../src/scenarios/own-lab/record.ts';
 import { scenarioTest } from '../../../src/scenarios/with-scenarios.ts';
-import { TypeScriptSubmission } from '../../../src/submission/typescript/typescript-submission.ts';
 import { compile } from '../../user-scenarios.ts';
 
 const FOLDER = packagePath('tests', 'fixtures', 'register-lab');

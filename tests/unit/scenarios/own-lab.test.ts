@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { afterAll, describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { TestRunner } from '../../../src/execution/test-runner.ts';
+import { TypeScriptSubmission } from '../../../src/languages/typescript/build/typescript-submission.ts';
 import { entryOf } from '../../../src/scenarios/own-lab/record.ts';
 import { scenarioTest } from '../../../src/scenarios/with-scenarios.ts';
-import { TypeScriptSubmission } from '../../../src/submission/typescript/typescript-submission.ts';
 import { compile } from '../../user-scenarios.ts';
 
 const FOLDER = packagePath('tests', 'fixtures', 'register-lab');

@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { TestRunner } from '../../../src/execution/test-runner.ts';
+import { TypeScriptSubmission } from '../../../src/languages/typescript/build/typescript-submission.ts';
 import { entryOf } from '../../../src/scenarios/own-lab/record.ts';
 import { scenarioTest } from '../../../src/scenarios/with-scenarios.ts';
-import { TypeScriptSubmission } from '../../../src/submission/typescript/typescript-submission.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { compile } from '../../user-scenarios.ts';
 

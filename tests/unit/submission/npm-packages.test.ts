@@ -2,10 +2,10 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { loadBundle } from '../../../src/harness/nodes/vm-host.ts';
 import { RAFT_ENTRY } from '../../../src/labs/raft/entry.ts';
-import { bundleSubmission } from '../../../src/submission/typescript/bundle.ts';
-import { PackageLookup } from '../../../src/submission/typescript/npm-packages.ts';
+import { bundleSubmission } from '../../../src/languages/typescript/build/bundle.ts';
+import { PackageLookup } from '../../../src/languages/typescript/build/npm-packages.ts';
+import { loadBundle } from '../../../src/languages/typescript/vm-host.ts';
 
 let root: string;
 

@@ -2,9 +2,9 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { VmHost } from '../../../src/harness/nodes/vm-host.ts';
 import { KVRAFT_ENTRY } from '../../../src/labs/kvraft/entry.ts';
-import { bundleSubmission } from '../../../src/submission/typescript/bundle.ts';
+import { bundleSubmission } from '../../../src/languages/typescript/build/bundle.ts';
+import { VmHost } from '../../../src/languages/typescript/vm-host.ts';
 
 let root: string;
 

@@ -2,11 +2,11 @@ import { accessSync, constants, cpSync, existsSync, lstatSync, readlinkSync, rmS
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { isOutside, realPath } from '../../../base/paths.ts';
+import { foldersAbove } from '../../../languages/typescript/build/folders-above.ts';
+import { isInPackage } from '../../../languages/typescript/build/npm-packages.ts';
+import { asSettings, readSettings } from '../../../languages/typescript/build/read-settings.ts';
 import { folderTree } from '../../../submission/folder-tree.ts';
 import { orNothing } from '../../../submission/or-nothing.ts';
-import { foldersAbove } from '../../../submission/typescript/folders-above.ts';
-import { isInPackage } from '../../../submission/typescript/npm-packages.ts';
-import { asSettings, readSettings } from '../../../submission/typescript/read-settings.ts';
 import type { Base } from './read-base.ts';
 import { contentOf } from './tester-files.ts';
 

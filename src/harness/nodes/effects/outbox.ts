@@ -1,4 +1,4 @@
-import { withoutHostFrames } from '../prelude/stack.ts';
+import { withoutHostFrames } from '../../../languages/typescript/prelude/stack.ts';
 import { EFFECT, type Effects, keptOutput, NOTE } from './format.ts';
 
 const { stringify } = JSON;

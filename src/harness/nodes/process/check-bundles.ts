@@ -1,6 +1,6 @@
+import type { Bundle } from '../../../languages/typescript/vm-host.ts';
 import { type BundleError, readBundleError } from '../bundle-error.ts';
 import { isGo } from '../host-for.ts';
-import type { Bundle } from '../vm-host.ts';
 import type { ChildPool } from './child.ts';
 import { BrokenChannel } from './frames.ts';
 import { type Death, describeDeath } from './nodes-died.ts';

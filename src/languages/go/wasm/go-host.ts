@@ -5,7 +5,7 @@ import type { Host, RunningLine } from '../../../harness/nodes/host.ts';
 import { OUT_OF_MEMORY } from '../../../harness/nodes/out-of-buffers.ts';
 import { type BootConfig, EVENT, killEvent, type NodeEvent, STANDALONE } from '../../../harness/nodes/protocol.ts';
 import { codeNote } from '../../../harness/nodes/variables/code-note.ts';
-import type { Bundle } from '../../../harness/nodes/vm-host.ts';
+import type { Bundle } from '../../typescript/vm-host.ts';
 import { BusyLoops } from './busy-loops.ts';
 import { workingFolderOf } from './files/folder-section.ts';
 import { type ClockMaker, GoClock } from './go-clock.ts';
