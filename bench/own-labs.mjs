@@ -5,7 +5,7 @@ import { appendFileSync, cpSync, mkdtempSync, readdirSync, rmSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { packagePath } from '../dist/base/package-path.js';
-import { folderFor } from '../dist/submission/languages.js';
+import { folderFor } from '../dist/runner/submission/languages.js';
 import { median } from './median.mjs';
 import { sized } from './sized.mjs';
 import { LABS, timeCommand } from './time-command.mjs';

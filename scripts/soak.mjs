@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { LabsError } from '../dist/base/errors.js';
 import { packagePath } from '../dist/base/package-path.js';
-import { usualJobs } from '../dist/execution/usual-jobs.js';
+import { usualJobs } from '../dist/runner/execution/usual-jobs.js';
 import { plantedBugs } from './rewrites/planted-bugs.mjs';
 import { REWRITE_NAMES } from './rewrites/rewrite.mjs';
 import { repeatTrial, soakRewrites } from './rewrites/soak-rewrites.mjs';

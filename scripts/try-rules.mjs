@@ -6,14 +6,14 @@
 import { statSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { LabsError } from '../dist/base/errors.js';
-import { withHoldRuns } from '../dist/execution/holds/hold-runs.js';
-import { TestRunner } from '../dist/execution/test-runner.js';
-import { tokenOf } from '../dist/execution/token.js';
 import { explainRun } from '../dist/failures/explain/explain-run.js';
 import { accusationsIn } from '../dist/failures/obligations/accusations.js';
 import { makePlan } from '../dist/plan/make-plan.js';
 import { runsOf } from '../dist/plan/plan.js';
 import { loadCode } from '../dist/round/load-code.js';
+import { withHoldRuns } from '../dist/runner/execution/holds/hold-runs.js';
+import { TestRunner } from '../dist/runner/execution/test-runner.js';
+import { tokenOf } from '../dist/runner/execution/token.js';
 import { wasStopped } from '../dist/testkit/lab-test/only-repeats.js';
 
 /** Undefined if the run does not pass, and so says nothing about correct code. */

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { packagePath } from '../src/base/package-path.ts';
 import { readClassDocument } from '../src/class/grades/read-class-document.ts';
-import { findIsolation } from '../src/execution/isolation.ts';
+import { findIsolation } from '../src/runner/execution/isolation.ts';
 import { buggyMembers } from './class.ts';
 import { labs } from './cli/in-process.ts';
 import { type CliRun, folderWith } from './cli/labs.ts';

@@ -1,6 +1,6 @@
-import { type Player, playTest } from '../src/execution/play-test.ts';
 import { hostFor } from '../src/harness/nodes/host-for.ts';
 import type { Bundle } from '../src/languages/typescript/vm-host.ts';
+import { type Player, playTest } from '../src/runner/execution/play-test.ts';
 import { type Aspect, observedRun } from '../src/testkit/lab-test/observed-run/observed-run.ts';
 import type { SingleRun } from '../src/testkit/lab-test/short-runs.ts';
 

@@ -2,10 +2,10 @@ import { execFileSync } from 'node:child_process';
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { packagePath } from '../src/base/package-path.ts';
-import { expandParts } from '../src/config/names.ts';
 import { testsOf } from '../src/labs/courses/course.ts';
 import { findCourse } from '../src/labs/courses/registry.ts';
 import { findToolchain } from '../src/languages/go/build/toolchain.ts';
+import { expandParts } from '../src/runner/config/names.ts';
 import type { LabTest } from '../src/testkit/lab-test/lab-test.ts';
 import { DIGESTS } from './stored-digests.ts';
 

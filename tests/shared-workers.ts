@@ -1,5 +1,5 @@
-import { IdleWorkers, type WorkerSource } from '../src/execution/idle-workers.ts';
-import { usualJobs } from '../src/execution/usual-jobs.ts';
+import { IdleWorkers, type WorkerSource } from '../src/runner/execution/idle-workers.ts';
+import { usualJobs } from '../src/runner/execution/usual-jobs.ts';
 
 /** `tests/cli/in-process.ts` redirects this method to the shared workers. */
 const { take } = IdleWorkers.prototype;

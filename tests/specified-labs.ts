@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, expect } from 'vitest';
 import { packagePath } from '../src/base/package-path.ts';
-import { TestRunner } from '../src/execution/test-runner.ts';
 import type { Variation } from '../src/harness/variation.ts';
 import { TypeScriptSubmission } from '../src/languages/typescript/build/typescript-submission.ts';
+import { TestRunner } from '../src/runner/execution/test-runner.ts';
 import { entryOf } from '../src/scenarios/own-lab/record.ts';
 import { scenarioTest } from '../src/scenarios/with-scenarios.ts';
 import type { FieldKinds } from '../src/testkit/lab-test/user-scenario.ts';

@@ -2,10 +2,10 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { LAB_BUGS } from '../reference/planted-bugs/labs/index.ts';
 import { packagePath } from '../src/base/package-path.ts';
+import { applyPatches } from '../src/runner/submission/source-patch.ts';
 import { bundleScenarios } from '../src/scenarios/compile/bundle-scenarios.ts';
 import { listScenarios } from '../src/scenarios/compile/list-scenarios.ts';
 import { sourceOf } from '../src/scenarios/realms/load-script.ts';
-import { applyPatches } from '../src/submission/source-patch.ts';
 import { folderWith } from './cli/labs.ts';
 
 /** One line, so that the code after it begins in line 2. */

@@ -2,9 +2,9 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import * as z from 'zod';
 import { LabsError } from '../../dist/base/errors.js';
-import { loadConfig } from '../../dist/config/load-config.js';
-import { testsCalled } from '../../dist/config/names.js';
-import { findSubmission } from '../../dist/submission/find-submission.js';
+import { loadConfig } from '../../dist/runner/config/load-config.js';
+import { testsCalled } from '../../dist/runner/config/names.js';
+import { findSubmission } from '../../dist/runner/submission/find-submission.js';
 import { ownFiles } from './own-files.mjs';
 
 /**

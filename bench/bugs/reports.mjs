@@ -1,7 +1,7 @@
 // Decides what counts as the report of a bug.
-import { joinToken } from '../../dist/execution/token.js';
-import { placesIn } from '../../dist/submission/stack-map.js';
-import { VERDICTS } from '../../dist/verdict/points.js';
+import { joinToken } from '../../dist/runner/execution/token.js';
+import { placesIn } from '../../dist/runner/submission/stack-map.js';
+import { VERDICTS } from '../../dist/runner/verdict/points.js';
 
 /**
  * A failure or a finding of one run.

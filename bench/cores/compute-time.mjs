@@ -3,7 +3,7 @@ import { JOBS_FOR_TWO_BUILDS } from '../../dist/round/test-round.js';
 /**
  * A piece of work as `record.mjs` has written it. Its times count from the start of the command.
  *
- * @typedef {import('../../src/execution/timed-work.ts').Piece & { startMs: number, endMs: number, isSurvey: boolean }} Piece
+ * @typedef {import('../../src/runner/execution/timed-work.ts').Piece & { startMs: number, endMs: number, isSurvey: boolean }} Piece
  */
 
 const lengthOf = ({ startMs, endMs }) => endMs - startMs;

@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { testsCalled } from '../../dist/config/names.js';
 import { findCourse } from '../../dist/labs/courses/registry.js';
 import { courseOf, folderOf } from '../../dist/languages/go/build/go-target.js';
+import { testsCalled } from '../../dist/runner/config/names.js';
 import { goNames } from '../../dist/testkit/lab-test/lab-test.js';
 import { hashOf } from './hash-of.mjs';
 import { scriptOf } from './real-mapreduce.mjs';

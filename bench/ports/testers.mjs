@@ -3,10 +3,10 @@
 import { join, resolve } from 'node:path';
 import { EXIT } from '../../dist/base/errors.js';
 import { packagePath } from '../../dist/base/package-path.js';
-import { planRuns } from '../../dist/execution/plan.js';
 import { findLabTree, folderOf } from '../../dist/languages/go/build/go-target.js';
 import { loadCode } from '../../dist/round/load-code.js';
-import { concernsOneLab } from '../../dist/verdict/build-errors.js';
+import { planRuns } from '../../dist/runner/execution/plan.js';
+import { concernsOneLab } from '../../dist/runner/verdict/build-errors.js';
 import { LabsProcess } from '../bugs/labs-process.mjs';
 import { workspaceOf } from '../bugs/read-subjects.mjs';
 import { ResultsFile } from '../bugs/results-file.mjs';

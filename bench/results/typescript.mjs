@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { packagePath } from '../../dist/base/package-path.js';
-import { writePatched } from '../../dist/submission/source-patch.js';
+import { writePatched } from '../../dist/runner/submission/source-patch.js';
 import { Student } from '../edit-loop/student.mjs';
 import { median } from '../median.mjs';
 import { sized } from '../sized.mjs';

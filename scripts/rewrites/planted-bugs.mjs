@@ -6,7 +6,7 @@ import { loadLabBugs } from '../../dist/selfcheck/planted-bug.js';
  * @property {string} id
  * @property {string} design the id of the correct design in which it is planted.
  * @property {string} test the name of the test that finds it.
- * @property {import('../../src/submission/source-patch.ts').SourcePatch[]} patches
+ * @property {import('../../src/runner/submission/source-patch.ts').SourcePatch[]} patches
  */
 
 /** @returns {Promise<PlantedBug[]>} */

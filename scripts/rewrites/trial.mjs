@@ -5,7 +5,7 @@ import { REWRITE_NAMES } from './rewrite.mjs';
 /**
  * @typedef {import('../soak/choose-targets.mjs').Target} Target
  * @typedef {import('./planted-bugs.mjs').PlantedBug} PlantedBug
- * @typedef {import('../../src/verdict/run-result.ts').PlannedRun} PlannedRun
+ * @typedef {import('../../src/runner/verdict/run-result.ts').PlannedRun} PlannedRun
  *
  * @typedef {{ target: Target, bug?: PlantedBug }} Subject a part of a correct design, perhaps with a planted bug.
  * @typedef {Subject & { seed: number, runs: PlannedRun[], rewrites: string[] }} Trial

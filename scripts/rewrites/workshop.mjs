@@ -1,7 +1,6 @@
 import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { LabsError } from '../../dist/base/errors.js';
-import { TestRunner } from '../../dist/execution/test-runner.js';
 import { addCauses } from '../../dist/failures/explain/add-causes.js';
 import { Explainer } from '../../dist/failures/explain/explainer.js';
 import { runContext } from '../../dist/plan/plan.js';
@@ -9,8 +8,9 @@ import { openWorkspace } from '../../dist/plan/workspace.js';
 import { causesOf } from '../../dist/report/causes.js';
 import { makeDocument } from '../../dist/report/document.js';
 import { loadCode } from '../../dist/round/load-code.js';
-import { writePatched } from '../../dist/submission/source-patch.js';
-import { VERDICTS } from '../../dist/verdict/points.js';
+import { TestRunner } from '../../dist/runner/execution/test-runner.js';
+import { writePatched } from '../../dist/runner/submission/source-patch.js';
+import { VERDICTS } from '../../dist/runner/verdict/points.js';
 import { compare, PASSES } from './compare.mjs';
 import { rewrite } from './rewrite.mjs';
 
@@ -28,7 +28,7 @@ export class Workshop {
 
   /**
    * @param {string} home
-   * @param {import('../../src/execution/idle-workers.ts').WorkerSource} workers
+   * @param {import('../../src/runner/execution/idle-workers.ts').WorkerSource} workers
    * @param {number} [patienceMs] the real time after which a trial's first seed is given up. A difference is always followed to its end.
    */
   constructor(home, workers, patienceMs) {
@@ -105,7 +105,7 @@ function rethrow(error) {
   throw error;
 }
 
-/** @type {(result: import('../../src/verdict/run-result.ts').FinishedRun) => Mark['tests'][number]} */
+/** @type {(result: import('../../src/runner/verdict/run-result.ts').FinishedRun) => Mark['tests'][number]} */
 function outcomeOf({ plannedRun, run: { status, failure } }) {
   const outcomes = { passed: PASSES, failed: `breaks ${failure?.rule ?? failure?.property}` };
   const outcome = outcomes[VERDICTS[status]] ?? 'has no verdict';

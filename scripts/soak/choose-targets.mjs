@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { LabsError } from '../../dist/base/errors.js';
 import { filesBelow } from '../../dist/base/files-below.js';
 import { remembered } from '../../dist/base/remembered.js';
-import { expandParts, partsCalled } from '../../dist/config/names.js';
 import { COURSES, findCourse, UNNAMED_COURSE } from '../../dist/labs/courses/registry.js';
 import { makePlan } from '../../dist/plan/make-plan.js';
-import { digestOf } from '../../dist/submission/cache.js';
+import { expandParts, partsCalled } from '../../dist/runner/config/names.js';
+import { digestOf } from '../../dist/runner/submission/cache.js';
 import { partOf } from '../../dist/testkit/lab-test/lab-test.js';
 
 /**

@@ -6,8 +6,8 @@ import { changeFiles } from '../../bench/change-files.mjs';
 import { publicHabits } from '../../bench/public-habits.mjs';
 import { packagePath } from '../../dist/base/package-path.js';
 import { COURSES } from '../../dist/labs/courses/registry.js';
+import { writePatched } from '../../dist/runner/submission/source-patch.js';
 import { loadReference } from '../../dist/selfcheck/load-reference.js';
-import { writePatched } from '../../dist/submission/source-patch.js';
 import { promptReplication } from '../../dist/testkit/contract/replicated.js';
 import { COORDINATOR_RENAMES, OUTPUT_IN_MESSAGES } from './committing-coordinators.mjs';
 import {

@@ -1,7 +1,7 @@
 import { groupBy } from '../../dist/base/group-by.js';
-import { replayLine } from '../../dist/execution/replay-line.js';
 import { replayContext } from '../../dist/plan/replay-context.js';
-import { VERDICTS } from '../../dist/verdict/points.js';
+import { replayLine } from '../../dist/runner/execution/replay-line.js';
+import { VERDICTS } from '../../dist/runner/verdict/points.js';
 
 /** @typedef {import('./choose-targets.mjs').Target} Target */
 
@@ -23,7 +23,7 @@ export class SoakReport {
 
   /**
    * @param {Target} target
-   * @param {import('../../src/verdict/run-result.ts').FinishedRun} result
+   * @param {import('../../src/runner/verdict/run-result.ts').FinishedRun} result
    * @param {object[]} refuted the warnings that the run's record contradicts.
    * @returns {string[]} the texts to print. A warning costs no points, so it appears only once for each design.
    */

@@ -1,17 +1,17 @@
 import { randomInt } from 'node:crypto';
 import { remembered } from '../../dist/base/remembered.js';
-import { IdleWorkers } from '../../dist/execution/idle-workers.js';
-import { Search } from '../../dist/execution/search/search.js';
-import { TestRunner } from '../../dist/execution/test-runner.js';
 import { runsOf } from '../../dist/plan/plan.js';
 import { loadCode } from '../../dist/round/load-code.js';
+import { IdleWorkers } from '../../dist/runner/execution/idle-workers.js';
+import { Search } from '../../dist/runner/execution/search/search.js';
+import { TestRunner } from '../../dist/runner/execution/test-runner.js';
 import { isSearch } from '../../dist/testkit/lab-test/lab-test.js';
 import { isRefuted } from '../../dist/testkit/lab-test/observations/observation.js';
 import { FairTurns } from './fair-turns.mjs';
 
 /**
  * @typedef {import('./choose-targets.mjs').Target} Target
- * @typedef {import('../../src/verdict/run-result.ts').FinishedRun} FinishedRun
+ * @typedef {import('../../src/runner/verdict/run-result.ts').FinishedRun} FinishedRun
  */
 
 /** A worker stays with a target for this long, because loading other code takes longer than many runs. */

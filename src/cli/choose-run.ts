@@ -1,11 +1,11 @@
 import { statSync } from 'node:fs';
 import { LabsError } from '../base/errors.ts';
-import { findTest, namesOneTest } from '../config/names.ts';
-import { tokenOf } from '../execution/token.ts';
 import type { Course } from '../labs/courses/course.ts';
 import { noteYear } from '../plan/note-year.ts';
 import type { CodeOptions } from '../plan/options.ts';
 import { openWorkspace, type Workspace } from '../plan/workspace.ts';
+import { findTest, namesOneTest } from '../runner/config/names.ts';
+import { tokenOf } from '../runner/execution/token.ts';
 import { partOf } from '../testkit/lab-test/lab-test.ts';
 import { type Presets, presetThatCounts } from '../testkit/lab-test/policy.ts';
 import { type LastRun, readLastRun } from './last-run.ts';

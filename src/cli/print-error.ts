@@ -4,7 +4,7 @@ import { machineTrouble } from '../base/machine-trouble.ts';
 import { orElse } from '../base/or-else.ts';
 import { BeyondLimit } from '../base/read-input.ts';
 import { ERROR_MAX, shownLine, shownText } from '../base/shown-text.ts';
-import { showPlace } from '../submission/stack-map.ts';
+import { showPlace } from '../runner/submission/stack-map.ts';
 
 const PATH_CHARS_MAX = 4_096;
 

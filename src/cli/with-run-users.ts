@@ -4,10 +4,10 @@ import { LabsError } from '../base/errors.ts';
 import { printNotes } from '../base/print-notes.ts';
 import { RunUser } from '../base/sandbox/run-user.ts';
 import type { Sandbox } from '../base/sandbox/sandbox.ts';
-import type { LoadedConfig } from '../config/load-config.ts';
 import { findToolchain, folderForPrograms } from '../languages/go/build/toolchain.ts';
 import type { PlannedReports } from '../plan/plan-reports.ts';
-import { writableFolder } from '../submission/cache.ts';
+import type { LoadedConfig } from '../runner/config/load-config.ts';
+import { writableFolder } from '../runner/submission/cache.ts';
 
 /** With the value 1, a test could read and change its own memory through `/proc`, although its binary is unreadable. */
 const DUMPABLE = '/proc/sys/fs/suid_dumpable';

@@ -8,8 +8,8 @@ import { realPath } from '../base/paths.ts';
 import { findReference, HOW_TO_GET_REFERENCE, referencePath } from '../base/reference-path.ts';
 import { REALM_SCRIPT } from '../languages/typescript/build/bundle.ts';
 import type { Bundle } from '../languages/typescript/vm-host.ts';
+import { applyPatches, patchedSources, type SourcePatch } from '../runner/submission/source-patch.ts';
 import { loadReference } from '../selfcheck/load-reference.ts';
-import { applyPatches, patchedSources, type SourcePatch } from '../submission/source-patch.ts';
 
 /** Finds the SDK by its name, wherever the systems are installed. */
 const sdk: Plugin = {

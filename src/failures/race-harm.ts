@@ -1,11 +1,11 @@
-import type { TestRunner } from '../execution/test-runner.ts';
-import { tokenOf } from '../execution/token.ts';
 import type { Hold } from '../harness/nodes/hold.ts';
+import type { TestRunner } from '../runner/execution/test-runner.ts';
+import { tokenOf } from '../runner/execution/token.ts';
+import type { FinishedRun, PlannedRun, RunResult } from '../runner/verdict/run-result.ts';
 import { NO_DATA_RACE } from '../testkit/lab-test/data-races.ts';
 import { type Remark, remark } from '../testkit/lab-test/remarks.ts';
 import type { RunFailure } from '../testkit/lab-test/test-run.ts';
 import { withRemark } from '../testkit/lab-test/worded.ts';
-import type { FinishedRun, PlannedRun, RunResult } from '../verdict/run-result.ts';
 import { mapFailures } from './explain/record-for.ts';
 
 /** The events of all runs that one command repeats in search of harm. They take a second or two. */

@@ -5,8 +5,8 @@ import { type Topology, threeRegions } from '../compare/topology.ts';
 import type { SimNode } from '../harness/nodes/sim-node.ts';
 import { World } from '../harness/world.ts';
 import { type Bundle, VmHost } from '../languages/typescript/vm-host.ts';
+import type { SourcePatch } from '../runner/submission/source-patch.ts';
 import type { Outcome, Step } from '../sdk/baseline.ts';
-import type { SourcePatch } from '../submission/source-patch.ts';
 import type { RunRecorder } from '../testkit/lab-test/observed-run/run-recorder.ts';
 import { Cluster, idsOf } from '../testkit/servers/cluster.ts';
 

@@ -3,7 +3,7 @@
 import type { Divergence } from '../failures/diff/divergence.ts';
 import type { Variation } from '../harness/variation.ts';
 import type { VerdictLine } from '../report/verdict-lines.ts';
-import type { Verdict } from '../verdict/points.ts';
+import type { Verdict } from '../runner/verdict/points.ts';
 import type { RunPageData } from './run-page-data.ts';
 
 export interface StudentState {

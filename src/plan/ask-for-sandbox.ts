@@ -1,6 +1,6 @@
 import { findSandbox } from '../base/sandbox/find-sandbox.ts';
 import type { Sandbox } from '../base/sandbox/sandbox.ts';
-import { describeMissing } from '../execution/isolation.ts';
+import { describeMissing } from '../runner/execution/isolation.ts';
 
 /** The best sandbox of this machine, after a warning if it is not complete. */
 export function askForSandbox(): Sandbox {

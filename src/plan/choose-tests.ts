@@ -1,11 +1,11 @@
 import { readdirSync } from 'node:fs';
 import { basename } from 'node:path';
 import { LabsError } from '../base/errors.ts';
-import { expandParts, goNamesIn, partsCalled, testsCalled, testsOfPackage } from '../config/names.ts';
 import type { Course } from '../labs/courses/course.ts';
 import { hasLabPackage } from '../languages/go/build/own-lab/lab-package.ts';
 import { conventionalModule } from '../languages/typescript/build/locate.ts';
-import type { Submission } from '../submission/submission.ts';
+import { expandParts, goNamesIn, partsCalled, testsCalled, testsOfPackage } from '../runner/config/names.ts';
+import type { Submission } from '../runner/submission/submission.ts';
 import { type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
 import { noteYear } from './note-year.ts';
 import type { Workspace } from './workspace.ts';

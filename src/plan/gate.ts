@@ -1,10 +1,10 @@
 import { LabsError } from '../base/errors.ts';
 import { listIds } from '../base/first-names.ts';
-import { assignmentsOf } from '../config/assignments.ts';
-import { type LoadedConfig, usualParts } from '../config/load-config.ts';
-import { namesOneTest, testsCalled } from '../config/names.ts';
+import { assignmentsOf } from '../runner/config/assignments.ts';
+import { type LoadedConfig, usualParts } from '../runner/config/load-config.ts';
+import { namesOneTest, testsCalled } from '../runner/config/names.ts';
+import type { PlannedRun } from '../runner/verdict/run-result.ts';
 import { isSearch, type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
-import type { PlannedRun } from '../verdict/run-result.ts';
 
 /**
  * Decides which tests have to pass: those that are needed for full points, and those that were named one by one. Tests

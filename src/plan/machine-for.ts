@@ -1,6 +1,6 @@
 import { printNotes } from '../base/print-notes.ts';
-import type { Config } from '../config/schema.ts';
 import { type MachineName, wantedMachine } from '../languages/go/build/go-test/machines.ts';
+import type { Config } from '../runner/config/schema.ts';
 
 let hasTold = false;
 

@@ -1,10 +1,10 @@
 import { shownPath } from '../base/paths.ts';
-import { namesOneTest } from '../config/names.ts';
 import type { NextStep } from '../report/closing-lines.ts';
-import type { Stub, Submission } from '../submission/submission.ts';
+import { namesOneTest } from '../runner/config/names.ts';
+import type { Stub, Submission } from '../runner/submission/submission.ts';
+import type { PlannedRun } from '../runner/verdict/run-result.ts';
 import type { LabEntry } from '../testkit/lab-test/lab-entry.ts';
 import { type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
-import type { PlannedRun } from '../verdict/run-result.ts';
 import type { TestOptions } from './options.ts';
 import { styleOf } from './plan-reports.ts';
 import { sameCodeOptions } from './replay-context.ts';

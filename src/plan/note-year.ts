@@ -1,7 +1,7 @@
 import { firstNames } from '../base/first-names.ts';
 import { printNotes } from '../base/print-notes.ts';
-import type { LoadedConfig } from '../config/load-config.ts';
-import { partsCalled } from '../config/names.ts';
+import type { LoadedConfig } from '../runner/config/load-config.ts';
+import { partsCalled } from '../runner/config/names.ts';
 
 const NUMBER = /^(?:lab[ -]?)?(\d[a-e]?)(?=$|\/)/i;
 const TOLD_MAX = 3;

@@ -1,6 +1,6 @@
 import { LabsError } from '../base/errors.ts';
-import { type ConfigRequest, type LoadedConfig, loadConfig } from '../config/load-config.ts';
 import { testBuild } from '../languages/go/handout/test-build.ts';
+import { type ConfigRequest, type LoadedConfig, loadConfig } from '../runner/config/load-config.ts';
 import type { MachineName } from '../testkit/lab-test/original.ts';
 import { machineFor } from './machine-for.ts';
 import type { ScenarioOrigins } from './options.ts';

@@ -1,5 +1,5 @@
 import type { HintLevel } from '../failures/explain/hint-for.ts';
-import type { LoadOptions } from '../submission/submission.ts';
+import type { LoadOptions } from '../runner/submission/submission.ts';
 import type { MachineName } from '../testkit/lab-test/original.ts';
 import type { Presets } from '../testkit/lab-test/policy.ts';
 

@@ -1,5 +1,5 @@
 import { LabsError } from '../base/errors.ts';
-import { usualJobs } from '../execution/usual-jobs.ts';
+import { usualJobs } from '../runner/execution/usual-jobs.ts';
 
 /** Parses a count. @throws LabsError unless the text is a whole number from `least` to `most`. */
 export function parseCount(option: string, text: string, most: number, least = 1): number {

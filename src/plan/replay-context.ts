@@ -1,4 +1,4 @@
-import { overridesForAnyConfig, type ReplayContext, replayOptions } from '../execution/replay-line.ts';
+import { overridesForAnyConfig, type ReplayContext, replayOptions } from '../runner/execution/replay-line.ts';
 import { policyOf } from '../testkit/lab-test/policy.ts';
 import type { CodeOptions } from './options.ts';
 import type { Workspace } from './workspace.ts';

@@ -1,4 +1,4 @@
-import type { ScheduleRules } from '../execution/schedule/rules.ts';
+import type { ScheduleRules } from '../runner/execution/schedule/rules.ts';
 import { isInCi } from './allows-cache.ts';
 import type { PlanCommand } from './options.ts';
 import type { Seeds } from './seeds.ts';

@@ -1,5 +1,5 @@
-import type { LoadedConfig } from '../config/load-config.ts';
-import { parseSeed } from '../execution/token.ts';
+import type { LoadedConfig } from '../runner/config/load-config.ts';
+import { parseSeed } from '../runner/execution/token.ts';
 import type { TestOptions } from './options.ts';
 import { parseCount } from './parse-count.ts';
 

@@ -7,7 +7,7 @@ import { parse, withTree } from '../failures/source/parse.ts';
 import { Program } from '../failures/source/program.ts';
 import { type Expr, inputsOf, partsOf, type Stmt } from '../failures/source/syntax.ts';
 import { childrenOf } from '../failures/source/tree-reader.ts';
-import type { ProbedFile } from '../submission/probed-file.ts';
+import type { ProbedFile } from '../runner/submission/probed-file.ts';
 import { leavesOf } from './deciding-operands.ts';
 import { languageOf, type Wrapping } from './languages.ts';
 import { type VariableRead, variablesRead } from './variables-read.ts';

@@ -1,14 +1,14 @@
 import { LabsError } from '../base/errors.ts';
-import type { Observed } from '../execution/test-runner.ts';
-import type { Bounds } from '../execution/work.ts';
 import { SourceFiles, type SourceVersion } from '../failures/own-code/source-files.ts';
 import { withReadings } from '../languages/go/noted-run/turns.ts';
-import type { LoadedSubmission } from '../submission/loaded-submission.ts';
-import type { ProbedFile } from '../submission/probed-file.ts';
-import { placesIn } from '../submission/stack-map.ts';
+import type { Observed } from '../runner/execution/test-runner.ts';
+import type { Bounds } from '../runner/execution/work.ts';
+import type { LoadedSubmission } from '../runner/submission/loaded-submission.ts';
+import type { ProbedFile } from '../runner/submission/probed-file.ts';
+import { placesIn } from '../runner/submission/stack-map.ts';
+import type { RunResult } from '../runner/verdict/run-result.ts';
 import type { RunRecord } from '../testkit/lab-test/observed-run/run-record.ts';
 import { endOf } from '../testkit/lab-test/test-run.ts';
-import type { RunResult } from '../verdict/run-result.ts';
 import { type AddedPrint, type Probe, ProbePlan } from './probe-plan.ts';
 
 /** A recorded run, and the way to make it again with probes. */

@@ -5,7 +5,7 @@ import { fitScreen, type Paragraph } from '../base/fit-screen.ts';
 import { shownLine } from '../base/shown-text.ts';
 import { wrapText } from '../base/wrap-text.ts';
 import { belowHeadline, headlineOf } from '../languages/go/go-test/headline-of.ts';
-import { placesIn } from '../submission/stack-map.ts';
+import { placesIn } from '../runner/submission/stack-map.ts';
 import { hasRunLines } from '../testkit/lab-test/excerpt.ts';
 import { wasStopped } from '../testkit/lab-test/only-repeats.ts';
 import { PANIC_TITLE, TEST_PASSES } from '../testkit/lab-test/test-run.ts';

@@ -1,7 +1,7 @@
-import type { LoadedConfig } from '../config/load-config.ts';
 import { isInSuite, testsOf } from '../labs/courses/course.ts';
+import type { LoadedConfig } from '../runner/config/load-config.ts';
+import { sumPoints } from '../runner/verdict/points.ts';
 import type { LabTest } from '../testkit/lab-test/lab-test.ts';
-import { sumPoints } from '../verdict/points.ts';
 
 /** A part of the course, with the points of its tests. */
 export interface GradedPart {

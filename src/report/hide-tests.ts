@@ -1,7 +1,7 @@
+import { VERDICTS } from '../runner/verdict/points.ts';
+import { EMPTY_RUN, type FinishedRun, type RunResult } from '../runner/verdict/run-result.ts';
 import { isHidden } from '../testkit/lab-test/lab-test.ts';
 import type { RunFailure } from '../testkit/lab-test/test-run.ts';
-import { VERDICTS } from '../verdict/points.ts';
-import { EMPTY_RUN, type FinishedRun, type RunResult } from '../verdict/run-result.ts';
 
 /** Tells whether a path in a report is that of a student's own file. */
 export type IsOwnFile = (path: string) => boolean;

@@ -1,8 +1,8 @@
 import { exitCodeOf } from '../base/errors.ts';
 import { groupsOf } from '../base/group-by.ts';
+import { VERDICTS, type Verdict, verdictOn, withoutOutranked } from '../runner/verdict/points.ts';
 import { partOf } from '../testkit/lab-test/lab-test.ts';
 import { wasStopped } from '../testkit/lab-test/only-repeats.ts';
-import { VERDICTS, type Verdict, verdictOn, withoutOutranked } from '../verdict/points.ts';
 import type { TestReport } from './schema.ts';
 import { testName } from './test-name.ts';
 

@@ -1,5 +1,5 @@
 import { uniqueBy } from '../base/group-by.ts';
-import { sumPoints } from '../verdict/points.ts';
+import { sumPoints } from '../runner/verdict/points.ts';
 import type { TestReport } from './schema.ts';
 
 /** A mark as people read it. A bonus stands apart, because in a sum it would hide a loss. */

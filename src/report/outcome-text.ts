@@ -1,7 +1,7 @@
 import { isAbsolute, resolve, sep } from 'node:path';
 import { shownPath } from '../base/paths.ts';
 import { shownLine } from '../base/shown-text.ts';
-import { placesIn, type SourcePlace } from '../submission/stack-map.ts';
+import { placesIn, type SourcePlace } from '../runner/submission/stack-map.ts';
 import type { FailureReport } from './document.ts';
 import type { ReportFacts } from './format.ts';
 import { failureText } from './formats/list.ts';

@@ -1,5 +1,5 @@
 import { showNumber } from '../base/show-number.ts';
-import { joinToken } from '../execution/token.ts';
+import { joinToken } from '../runner/execution/token.ts';
 import type { ReportDocument } from './document.ts';
 
 /** A run with more RPCs than both of these takes long, and its work does not explain why. */

@@ -1,5 +1,5 @@
 import { shownLine } from '../base/shown-text.ts';
-import type { FinishedRun } from '../verdict/run-result.ts';
+import type { FinishedRun } from '../runner/verdict/run-result.ts';
 import { makeDocument, type ReportDocument, type RunContext } from './document.ts';
 import { outcomesOf } from './test-outcome.ts';
 

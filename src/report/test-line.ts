@@ -1,6 +1,6 @@
 import type { ChalkInstance } from 'chalk';
 import { showNumber } from '../base/show-number.ts';
-import { joinToken } from '../execution/token.ts';
+import { joinToken } from '../runner/execution/token.ts';
 import type { TestReport } from './document.ts';
 import { testName } from './test-name.ts';
 import type { TestOutcome } from './test-outcome.ts';

@@ -1,7 +1,7 @@
 import { firstNames } from '../base/first-names.ts';
 import { groupBy } from '../base/group-by.ts';
 import { shownLine } from '../base/shown-text.ts';
-import type { Verdict } from '../verdict/points.ts';
+import type { Verdict } from '../runner/verdict/points.ts';
 import { type Cause, labelOf } from './causes.ts';
 import type { PartReport, TestReport } from './document.ts';
 import { type CourseVerdict, failsWithHolds, type JudgedTest, judge } from './judgement.ts';

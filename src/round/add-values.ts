@@ -1,5 +1,4 @@
 import { LabsError } from '../base/errors.ts';
-import { TestRunner } from '../execution/test-runner.ts';
 import type { Explainer } from '../failures/explain/explainer.ts';
 import {
   boundsFor,
@@ -11,9 +10,10 @@ import {
 } from '../failures/explain/record-for.ts';
 import type { Replay } from '../prints/replay.ts';
 import type { Cause } from '../report/causes.ts';
+import { TestRunner } from '../runner/execution/test-runner.ts';
+import type { FinishedRun } from '../runner/verdict/run-result.ts';
 import { type Excerpt, hasRunLines } from '../testkit/lab-test/excerpt.ts';
 import type { RunFailure } from '../testkit/lab-test/test-run.ts';
-import type { FinishedRun } from '../verdict/run-result.ts';
 import { onError, resultOf } from './explain-results.ts';
 import { LimitedExplainer } from './limited-explainer.ts';
 import { loadProbed } from './load-code.ts';

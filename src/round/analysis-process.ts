@@ -5,19 +5,19 @@ import { childEnvironment } from '../base/child-environment.ts';
 import { LITTLE_GARBAGE } from '../base/engine-options.ts';
 import { packagePath } from '../base/package-path.ts';
 import { residentMb } from '../base/sandbox/process-tree.ts';
-import type { Observed } from '../execution/test-runner.ts';
 import type { ExplainedCause } from '../failures/explain/explainer.ts';
 import type { HintLevel } from '../failures/explain/hint-for.ts';
 import type { Depth } from '../failures/explain/record-for.ts';
 import type { SourceVersion } from '../failures/own-code/source-files.ts';
 import type { Replay } from '../prints/replay.ts';
-import type { StackMap } from '../submission/stack-map.ts';
+import type { Observed } from '../runner/execution/test-runner.ts';
+import type { StackMap } from '../runner/submission/stack-map.ts';
+import type { RunResult } from '../runner/verdict/run-result.ts';
 import type { Excerpt } from '../testkit/lab-test/excerpt.ts';
 import type { LogEntry } from '../testkit/lab-test/observed-run/log-entry.ts';
 import type { RunRecord } from '../testkit/lab-test/observed-run/run-record.ts';
 import type { ExplainingLimit, RootCause } from '../testkit/lab-test/root-cause.ts';
 import type { RunFailure } from '../testkit/lab-test/test-run.ts';
-import type { RunResult } from '../verdict/run-result.ts';
 
 interface OfRun {
   failure: RunFailure | null;

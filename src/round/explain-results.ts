@@ -1,6 +1,5 @@
 import { uniqueBy } from '../base/group-by.ts';
 import { shownLine } from '../base/shown-text.ts';
-import { joinToken, tokenOf } from '../execution/token.ts';
 import { addCauses } from '../failures/explain/add-causes.ts';
 import type { Explainer } from '../failures/explain/explainer.ts';
 import { rootCauseOf } from '../failures/explain/root-cause-of.ts';
@@ -9,12 +8,13 @@ import { addHarm } from '../failures/race-harm.ts';
 import { isShrinkableShortRun, shrinkFind } from '../failures/shrink/shrink-find.ts';
 import { type Cause, causesOf } from '../report/causes.ts';
 import { makeDocument, type RunContext } from '../report/document.ts';
-import type { Snapshot } from '../submission/snapshot.ts';
+import { joinToken, tokenOf } from '../runner/execution/token.ts';
+import type { Snapshot } from '../runner/submission/snapshot.ts';
+import { type FinishedRun, isHeldOriginal } from '../runner/verdict/run-result.ts';
 import { NO_DATA_RACE } from '../testkit/lab-test/data-races.ts';
 import { isHidden } from '../testkit/lab-test/lab-test.ts';
 import { signatureOf } from '../testkit/lab-test/signature.ts';
 import { endOf } from '../testkit/lab-test/test-run.ts';
-import { type FinishedRun, isHeldOriginal } from '../verdict/run-result.ts';
 
 /** A refined run may turn out to have another cause, so that another run leads the report. At most this many are refined. */
 const REFINED_MAX = 3;

@@ -1,10 +1,10 @@
-import { storeRecord } from '../execution/record-file.ts';
-import type { Observed, TestRunner } from '../execution/test-runner.ts';
-import type { Bounds } from '../execution/work.ts';
 import { causeBounds, type ExplainedCause, Explainer, type ExplainerOptions } from '../failures/explain/explainer.ts';
 import { heldKeyOf } from '../failures/explain/kept-explanations.ts';
 import { type Depth, type Failed, type RunToExplain, recordFor } from '../failures/explain/record-for.ts';
 import type { Replay } from '../prints/replay.ts';
+import { storeRecord } from '../runner/execution/record-file.ts';
+import type { Observed, TestRunner } from '../runner/execution/test-runner.ts';
+import type { Bounds } from '../runner/execution/work.ts';
 import type { Excerpt } from '../testkit/lab-test/excerpt.ts';
 import type { LogEntry } from '../testkit/lab-test/observed-run/log-entry.ts';
 import type { RootCause } from '../testkit/lab-test/root-cause.ts';

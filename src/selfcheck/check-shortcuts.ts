@@ -1,8 +1,8 @@
 import type { Shortcut, Variation } from '../harness/variation.ts';
+import { sumPoints, verdictOn } from '../runner/verdict/points.ts';
+import type { FinishedRun } from '../runner/verdict/run-result.ts';
 import { type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
 import type { RunSurvey } from '../testkit/lab-test/shortcuts.ts';
-import { sumPoints, verdictOn } from '../verdict/points.ts';
-import type { FinishedRun } from '../verdict/run-result.ts';
 
 /** A student who leaves out some of the work, and otherwise has the solution. */
 interface Student {

@@ -1,5 +1,5 @@
 import type { Course } from '../labs/courses/course.ts';
-import type { SourcePatch } from '../submission/source-patch.ts';
+import type { SourcePatch } from '../runner/submission/source-patch.ts';
 import { loadReference } from './load-reference.ts';
 
 /** The form of every bug in `reference/planted-bugs`. */

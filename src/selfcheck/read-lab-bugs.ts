@@ -5,8 +5,8 @@ import { LabsError } from '../base/errors.ts';
 import { shownPath } from '../base/paths.ts';
 import { readJsonText } from '../base/read-input.ts';
 import { suggest } from '../base/suggest.ts';
-import { lineAt, parseJson } from '../config/parse-json.ts';
-import { applyPatches } from '../submission/source-patch.ts';
+import { lineAt, parseJson } from '../runner/config/parse-json.ts';
+import { applyPatches } from '../runner/submission/source-patch.ts';
 
 const patchSchema = z.strictObject({ file: z.string(), find: z.string().min(1), replace: z.string() });
 const bugSchema = z.strictObject({

@@ -1,15 +1,15 @@
 import { known } from '../base/assert.ts';
 import { referencePath } from '../base/reference-path.ts';
-import type { LoadedConfig } from '../config/load-config.ts';
-import { runPlan } from '../execution/run-plan.ts';
 import { testsOf } from '../labs/courses/course.ts';
-import { findSubmission } from '../submission/find-submission.ts';
-import type { LoadedSubmission } from '../submission/loaded-submission.ts';
-import type { LoadOptions } from '../submission/submission.ts';
+import type { LoadedConfig } from '../runner/config/load-config.ts';
+import { runPlan } from '../runner/execution/run-plan.ts';
+import { findSubmission } from '../runner/submission/find-submission.ts';
+import type { LoadedSubmission } from '../runner/submission/loaded-submission.ts';
+import type { LoadOptions } from '../runner/submission/submission.ts';
+import { type FinishedRun, isFailure, type PlannedRun, type RunResult } from '../runner/verdict/run-result.ts';
 import { type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
 import { presetThatCounts } from '../testkit/lab-test/policy.ts';
 import type { RunFailure } from '../testkit/lab-test/test-run.ts';
-import { type FinishedRun, isFailure, type PlannedRun, type RunResult } from '../verdict/run-result.ts';
 import type { LabBug } from './planted-bug.ts';
 
 /** Least share of the seeds on which a part must catch a planted bug. */

@@ -3,13 +3,13 @@
 import { readFileSync } from 'node:fs';
 import { json } from 'node:stream/consumers';
 import { LabsError } from '../base/errors.ts';
-import type { Config } from '../config/schema.ts';
-import { findIsolation } from '../execution/isolation.ts';
-import { runPlan } from '../execution/run-plan.ts';
+import type { Config } from '../runner/config/schema.ts';
+import { findIsolation } from '../runner/execution/isolation.ts';
+import { runPlan } from '../runner/execution/run-plan.ts';
+import { findSubmission } from '../runner/submission/find-submission.ts';
+import type { FinishedRun } from '../runner/verdict/run-result.ts';
 import { labRecordsIn } from '../scenarios/own-lab/record.ts';
-import { findSubmission } from '../submission/find-submission.ts';
 import type { FieldKinds, ScenarioFile } from '../testkit/lab-test/user-scenario.ts';
-import type { FinishedRun } from '../verdict/run-result.ts';
 import { allowedKinds } from './allowed-kinds.ts';
 import { DeclaredKinds } from './declared-kinds.ts';
 

@@ -1,4 +1,4 @@
-import type { SourcePatch } from '../submission/source-patch.ts';
+import type { SourcePatch } from '../runner/submission/source-patch.ts';
 
 /** A reference with other habits, which are as correct: no test may hold them against a submission. */
 export interface Variant {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { handoutsAmong, handoutsFor } from '../../src/submission/code-folders.ts';
+import { handoutsAmong, handoutsFor } from '../../src/runner/submission/code-folders.ts';
 import { labs } from './in-process.ts';
 import { folderWith } from './labs.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { whyIdle } from '../../src/execution/search/search.ts';
 import { findCourse } from '../../src/labs/courses/registry.ts';
+import { whyIdle } from '../../src/runner/execution/search/search.ts';
 import { labs } from './in-process.ts';
 import { folderWith } from './labs.ts';
 

@@ -3,7 +3,7 @@ import chalk from 'chalk';
 import { vi } from 'vitest';
 import { packagePath } from '../../src/base/package-path.ts';
 import { main } from '../../src/cli/main.ts';
-import { IdleWorkers } from '../../src/execution/idle-workers.ts';
+import { IdleWorkers } from '../../src/runner/execution/idle-workers.ts';
 import { sharedWorkers } from '../shared-workers.ts';
 import { type CliRun, labs as inOwnProcess, withoutProgress } from './labs.ts';
 

@@ -8,7 +8,7 @@ import { hasOtherGrades } from '../../src/class/run/graded-class.ts';
 import { makeSpec } from '../../src/class/run/make-spec.ts';
 import { RunFolder } from '../../src/class/run/run-folder.ts';
 import { replayUnits } from '../../src/class/run/verify-run.ts';
-import { loadConfig } from '../../src/config/load-config.ts';
+import { loadConfig } from '../../src/runner/config/load-config.ts';
 import { run } from '../unit/class/grades/small-class.ts';
 import { labs } from './in-process.ts';
 import { folderWith } from './labs.ts';

@@ -1,9 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
-import { findTest } from '../../src/config/names.ts';
 import { findCourse } from '../../src/labs/courses/registry.ts';
 import { bundleSubmission } from '../../src/languages/typescript/build/bundle.ts';
 import { VmHost } from '../../src/languages/typescript/vm-host.ts';
+import { findTest } from '../../src/runner/config/names.ts';
 import { runTest } from '../../src/testkit/lab-test/run-test.ts';
 import { folderWith, IDLE_RAFT, raftModule } from '../cli/labs.ts';
 

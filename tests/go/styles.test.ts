@@ -3,10 +3,10 @@ import { expect, test } from 'vitest';
 import { STYLE_BUGS } from '../../reference/styles/bugs/index.ts';
 import { RAFT_STYLES } from '../../reference/styles/bugs/style-bug.ts';
 import { packagePath } from '../../src/base/package-path.ts';
-import { expandParts } from '../../src/config/names.ts';
 import { testsOf } from '../../src/labs/courses/course.ts';
 import { findCourse } from '../../src/labs/courses/registry.ts';
-import { writePatched } from '../../src/submission/source-patch.ts';
+import { expandParts } from '../../src/runner/config/names.ts';
+import { writePatched } from '../../src/runner/submission/source-patch.ts';
 import { folderWith } from '../cli/labs.ts';
 import { inStyle } from './in-style.ts';
 

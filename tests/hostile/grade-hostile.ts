@@ -1,13 +1,13 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { packagePath } from '../../src/base/package-path.ts';
-import { loadConfig } from '../../src/config/load-config.ts';
-import { findIsolation } from '../../src/execution/isolation.ts';
-import { TestRunner } from '../../src/execution/test-runner.ts';
 import { definedTest } from '../../src/labs/registry.ts';
-import { findSubmission } from '../../src/submission/find-submission.ts';
+import { loadConfig } from '../../src/runner/config/load-config.ts';
+import { findIsolation } from '../../src/runner/execution/isolation.ts';
+import { TestRunner } from '../../src/runner/execution/test-runner.ts';
+import { findSubmission } from '../../src/runner/submission/find-submission.ts';
+import type { RunResult } from '../../src/runner/verdict/run-result.ts';
 import type { LabEntry } from '../../src/testkit/lab-test/lab-entry.ts';
-import type { RunResult } from '../../src/verdict/run-result.ts';
 import { folderWith } from '../cli/labs.ts';
 
 const config = loadConfig(packagePath());

@@ -1,4 +1,4 @@
-import { configJsonSchema } from '../../src/config/schema.ts';
+import { configJsonSchema } from '../../src/runner/config/schema.ts';
 import { page, table } from './markdown.ts';
 
 /** The parts of JSON Schema that the config's schema uses. */

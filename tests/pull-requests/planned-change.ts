@@ -6,7 +6,7 @@ import { inFolder } from '../../src/cli/ci/in-folder.ts';
 import { makePlan } from '../../src/plan/make-plan.ts';
 import { type Plan, runContext, runsOf } from '../../src/plan/plan.ts';
 import { makeDocument } from '../../src/report/document.ts';
-import { EMPTY_RUN } from '../../src/verdict/run-result.ts';
+import { EMPTY_RUN } from '../../src/runner/verdict/run-result.ts';
 import type { Changes } from '../go/changed-reference.ts';
 
 /**

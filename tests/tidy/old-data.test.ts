@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { filesBelow } from '../../src/base/files-below.ts';
-import { digestOf } from '../../src/submission/cache.ts';
+import { digestOf } from '../../src/runner/submission/cache.ts';
 import { OLD_DATA } from '../old-data.ts';
 
 test('the fixture of a release never changes', () => {

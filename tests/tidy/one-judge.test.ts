@@ -17,10 +17,10 @@ const ALLOWED = [
   "use(run.status === 'passed');",
 ];
 
-test('the linter lets only src/verdict change the status of a run', () => {
+test('the linter lets only src/runner/verdict change the status of a run', () => {
   const lines = [...REFUSED, ...ALLOWED];
   const code = lines.join('\n');
-  const cwd = folderWith({ 'src/report/sample.ts': code, 'src/verdict/sample.ts': code });
+  const cwd = folderWith({ 'src/report/sample.ts': code, 'src/runner/verdict/sample.ts': code });
   for (const name of ['biome.json', 'lint']) cpSync(packagePath(name), join(cwd, name), { recursive: true });
   const biome = packagePath('node_modules', '@biomejs', 'biome', 'bin', 'biome');
   const args = [biome, 'lint', '--vcs-enabled=false', '--reporter=github', 'src'];

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { earnedShare, isDecided, type ScoringRule, VERDICTS } from '../../src/verdict/points.ts';
+import { earnedShare, isDecided, type ScoringRule, VERDICTS } from '../../src/runner/verdict/points.ts';
 import { checkProperty } from '../property.ts';
 import { STATUSES, type Status } from './builders.ts';
 

@@ -6,7 +6,7 @@ import { EDITION } from '../../src/base/edition.ts';
 import { packagePath } from '../../src/base/package-path.ts';
 import { COURSES } from '../../src/labs/courses/registry.ts';
 import { CONTRACTS } from '../../src/labs/registry.ts';
-import { RULINGS } from '../../src/verdict/registry.ts';
+import { RULINGS } from '../../src/runner/verdict/registry.ts';
 import { DIGESTS } from '../stored-digests.ts';
 
 type Releases = Readonly<Record<number, string>>;

@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { known } from '../../src/base/assert.ts';
-import { parseToken } from '../../src/execution/token.ts';
+import { parseToken } from '../../src/runner/execution/token.ts';
+import { withCourseStatus } from '../../src/runner/verdict/course-status.ts';
+import type { PlannedRun, RunResult } from '../../src/runner/verdict/run-result.ts';
+import { judgeRun, type PlayRun, RUN_RULINGS } from '../../src/runner/verdict/run-rulings.ts';
 import { noDataRace, noUncaughtError } from '../../src/testkit/contract/all-labs.ts';
 import { atomicOutput, cleanAfterStraggler, cleanOutput } from '../../src/testkit/contract/mapreduce.ts';
 import { electionSafety } from '../../src/testkit/contract/raft.ts';
@@ -11,9 +14,6 @@ import { SIMULATED_CALLS } from '../../src/testkit/lab-test/lacking-calls.ts';
 import { OUR_CODE_WORKS } from '../../src/testkit/lab-test/our-panic.ts';
 import type { RunFailure } from '../../src/testkit/lab-test/test-run.ts';
 import { worded } from '../../src/testkit/lab-test/worded.ts';
-import { withCourseStatus } from '../../src/verdict/course-status.ts';
-import type { PlannedRun, RunResult } from '../../src/verdict/run-result.ts';
-import { judgeRun, type PlayRun, RUN_RULINGS } from '../../src/verdict/run-rulings.ts';
 import { COURSE, ended, originalTest, outcomeOf, PASSED, PORT, type Status, withoutRow } from './builders.ts';
 
 const OURS: PlannedRun = { test: PORT, seed: 1 };

@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest';
-import { judgeSubmission, SUBMISSION_RULINGS, type SubmissionFacts } from '../../src/verdict/submission-rulings.ts';
+import {
+  judgeSubmission,
+  SUBMISSION_RULINGS,
+  type SubmissionFacts,
+} from '../../src/runner/verdict/submission-rulings.ts';
 import { withoutRow } from './builders.ts';
 
 const USUAL: SubmissionFacts = {

@@ -1,13 +1,18 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { known } from '../../src/base/assert.ts';
+import { asInGrading, repeatingAtLimit, withAnswers } from '../../src/runner/verdict/judge-results.ts';
+import type { TestRuns } from '../../src/runner/verdict/referee.ts';
+import { needsRun } from '../../src/runner/verdict/repeats.ts';
+import {
+  type FinishedRun,
+  type PlannedRun,
+  type RunResult,
+  skippedResult,
+} from '../../src/runner/verdict/run-result.ts';
+import { judgeSeed, type SeedFacts, TEST_RULINGS } from '../../src/runner/verdict/test-rulings.ts';
 import { STEPS_END } from '../../src/testkit/lab-test/failure.ts';
 import type { LabTest } from '../../src/testkit/lab-test/lab-test.ts';
-import { asInGrading, repeatingAtLimit, withAnswers } from '../../src/verdict/judge-results.ts';
-import type { TestRuns } from '../../src/verdict/referee.ts';
-import { needsRun } from '../../src/verdict/repeats.ts';
-import { type FinishedRun, type PlannedRun, type RunResult, skippedResult } from '../../src/verdict/run-result.ts';
-import { judgeSeed, type SeedFacts, TEST_RULINGS } from '../../src/verdict/test-rulings.ts';
 import { checkProperty } from '../property.ts';
 import {
   ended,

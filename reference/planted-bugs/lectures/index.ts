@@ -1,4 +1,4 @@
-import type { SourcePatch } from '../../../src/submission/source-patch.ts';
+import type { SourcePatch } from '../../../src/runner/submission/source-patch.ts';
 import { LAB_BUGS } from '../labs/index.ts';
 
 /** The planted bugs of the labs that questions use. */

@@ -1,4 +1,4 @@
-import type { SourcePatch } from '../../../src/submission/source-patch.ts';
+import type { SourcePatch } from '../../../src/runner/submission/source-patch.ts';
 import { inFile, type StyleBug } from './style-bug.ts';
 
 const [rsm, server, clerk] = [inFile('kvraft1/rsm/rsm'), inFile('kvraft1/server'), inFile('kvraft1/client')];

@@ -1,4 +1,4 @@
-import type { SourcePatch } from '../../../src/submission/source-patch.ts';
+import type { SourcePatch } from '../../../src/runner/submission/source-patch.ts';
 
 /** The Rafts of `reference/styles`. The style `services` runs on each of them. */
 export const RAFT_STYLES = ['heartbeats', 'event-loop'] as const;

@@ -2,14 +2,14 @@
 import { readSync, writeSync } from 'node:fs';
 import { asJsonLine } from '../../base/json-line.ts';
 import { remembered } from '../../base/remembered.ts';
-import { loadRecord } from '../../execution/record-file.ts';
 import { explainRun, type FullExplanation } from '../../failures/explain/explain-run.ts';
 import { rootCauseOf } from '../../failures/explain/root-cause-of.ts';
 import { SourceFiles } from '../../failures/own-code/source-files.ts';
 import type { Replay } from '../../prints/replay.ts';
 import { addedEntries } from '../../report/log/run-log.ts';
 import type { Analyses, AnalysisReply } from '../../round/analysis-process.ts';
-import type { StackMap } from '../../submission/stack-map.ts';
+import { loadRecord } from '../../runner/execution/record-file.ts';
+import type { StackMap } from '../../runner/submission/stack-map.ts';
 
 /** Not the standard streams, which stop blocking as soon as a package imports `node:process`. */
 const QUESTIONS_FD = 4;

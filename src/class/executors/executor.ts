@@ -1,7 +1,7 @@
 import type { HintLevel } from '../../failures/explain/hint-for.ts';
+import type { RunResult } from '../../runner/verdict/run-result.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import { worded } from '../../testkit/lab-test/worded.ts';
-import type { RunResult } from '../../verdict/run-result.ts';
 import type { UnitRun } from '../record/journal-record.ts';
 import type { Unit } from '../record/units.ts';
 

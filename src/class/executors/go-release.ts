@@ -1,5 +1,5 @@
 import { findToolchain } from '../../languages/go/build/toolchain.ts';
-import { orNothing } from '../../submission/or-nothing.ts';
+import { orNothing } from '../../runner/submission/or-nothing.ts';
 import { lookInFolder } from '../intake/class-code.ts';
 import { type GradeSpec, testOfSpec } from '../record/grade-spec.ts';
 import type { Unit } from '../record/units.ts';

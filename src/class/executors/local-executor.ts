@@ -1,9 +1,9 @@
 import { groupBy } from '../../base/group-by.ts';
-import { IdleWorkers } from '../../execution/idle-workers.ts';
-import type { ProcessIsolation } from '../../execution/messages.ts';
-import { type TaskGroup, WorkerPool } from '../../execution/worker-pool.ts';
-import { releaseCache } from '../../submission/cache.ts';
-import type { RunResult } from '../../verdict/run-result.ts';
+import { IdleWorkers } from '../../runner/execution/idle-workers.ts';
+import type { ProcessIsolation } from '../../runner/execution/messages.ts';
+import { type TaskGroup, WorkerPool } from '../../runner/execution/worker-pool.ts';
+import { releaseCache } from '../../runner/submission/cache.ts';
+import type { RunResult } from '../../runner/verdict/run-result.ts';
 import { type GradeSpec, handoutIn, testOfSpec } from '../record/grade-spec.ts';
 import type { Unit } from '../record/units.ts';
 import { BuildBudget } from './build-budget.ts';

@@ -1,6 +1,6 @@
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
-import { roundPoints } from '../../verdict/points.ts';
+import { roundPoints } from '../../runner/verdict/points.ts';
 import type { ClassDocument, SubmissionGrade } from '../grades/class-document.ts';
 import { isTestStudent, keysOf, shownPerson } from '../people/keys.ts';
 import type { PersonRow } from '../people/people-in-table.ts';

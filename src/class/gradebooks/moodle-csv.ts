@@ -1,6 +1,6 @@
 import { LabsError } from '../../base/errors.ts';
 import { groupsOf } from '../../base/group-by.ts';
-import { roundPoints } from '../../verdict/points.ts';
+import { roundPoints } from '../../runner/verdict/points.ts';
 import type { SubmissionGrade } from '../grades/class-document.ts';
 import { shownPerson } from '../people/keys.ts';
 import { type CsvOptions, csvText } from './csv-text.ts';

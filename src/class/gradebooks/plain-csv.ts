@@ -1,4 +1,4 @@
-import { roundPoints } from '../../verdict/points.ts';
+import { roundPoints } from '../../runner/verdict/points.ts';
 import { adjustmentLines } from '../grades/adjusted-points.ts';
 import { bonusOf, mayHaveBonus } from '../grades/bonus.ts';
 import type { RunIdentity, SubmissionGrade } from '../grades/class-document.ts';

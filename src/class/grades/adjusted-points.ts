@@ -4,7 +4,6 @@ import { showNumber } from '../../base/show-number.ts';
 import type { FailureReport, TestReport } from '../../report/document.ts';
 import { type Account, accountOf, pointsText, STUB } from '../../report/losses.ts';
 import { groupByError } from '../../report/same-error.ts';
-import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import {
   isDecided,
   roundPoints,
@@ -12,7 +11,8 @@ import {
   VERDICTS,
   withoutOutranked,
   withPointsOfStaff,
-} from '../../verdict/points.ts';
+} from '../../runner/verdict/points.ts';
+import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import { covers, overriderOf, targetIdOf, WHOLE } from '../record/adjustment-targets.ts';
 import type { Adjustment } from '../record/journal-record.ts';
 import { type AppliedAdjustment, isAbsent, runsIn, type SubmissionGrade, type TestGrade } from './class-document.ts';

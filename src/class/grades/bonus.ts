@@ -1,8 +1,8 @@
 // The bonus in a grade. It is derived from the tests and the adjustments, so the grades of every release have it.
 
 import { type Mark, markOfScore } from '../../report/mark.ts';
+import { roundPoints, sumPoints } from '../../runner/verdict/points.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
-import { roundPoints, sumPoints } from '../../verdict/points.ts';
 import { WHOLE } from '../record/adjustment-targets.ts';
 import type { SubmissionGrade } from './class-document.ts';
 

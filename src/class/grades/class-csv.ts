@@ -3,7 +3,7 @@ import { shownText } from '../../base/shown-text.ts';
 import { asidesIn } from '../../report/asides.ts';
 import type { ReportDocument } from '../../report/document.ts';
 import { outcomesOf } from '../../report/test-outcome.ts';
-import { roundPoints, sumPoints } from '../../verdict/points.ts';
+import { roundPoints, sumPoints } from '../../runner/verdict/points.ts';
 import { adjustmentLines } from './adjusted-points.ts';
 import { bonusOf, mayHaveBonus } from './bonus.ts';
 import type { ClassDocument, SubmissionGrade } from './class-document.ts';

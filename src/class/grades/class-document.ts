@@ -1,7 +1,7 @@
 import * as z from 'zod';
-import { ruleSchema } from '../../config/schema.ts';
 import type { TestReport } from '../../report/document.ts';
 import { reportSchema } from '../../report/schema.ts';
+import { ruleSchema } from '../../runner/config/schema.ts';
 import { measureSchema } from '../../testkit/lab-test/measure.ts';
 
 const text = z.string();

@@ -1,6 +1,6 @@
 import { groupBy, groupsOf, uniqueBy } from '../../base/group-by.ts';
 import type { TestReport } from '../../report/document.ts';
-import { isAtLimitOfMachine } from '../../verdict/repeats.ts';
+import { isAtLimitOfMachine } from '../../runner/verdict/repeats.ts';
 import { type GradeSpec, sha256, testOfSpec } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
 import { portRunOf, type Recorded } from '../record/referee-units.ts';

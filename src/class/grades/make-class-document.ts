@@ -1,7 +1,7 @@
 import { known } from '../../base/assert.ts';
 import { groupsOf } from '../../base/group-by.ts';
 import { withProgress } from '../../report/with-progress.ts';
-import { isDecided, roundPoints, VERDICTS } from '../../verdict/points.ts';
+import { isDecided, roundPoints, VERDICTS } from '../../runner/verdict/points.ts';
 import type { ClassResults } from '../record/class-results.ts';
 import { type GradeSpec, specDigest } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';

@@ -2,7 +2,7 @@ import { listNames } from '../../base/first-names.ts';
 import { groupBy, groupsOf } from '../../base/group-by.ts';
 import { showNumber } from '../../base/show-number.ts';
 import { markText } from '../../report/mark.ts';
-import { verdictOn } from '../../verdict/points.ts';
+import { verdictOn } from '../../runner/verdict/points.ts';
 import type { GradeSpec } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
 import { markOfPart } from './bonus.ts';

@@ -1,6 +1,6 @@
 import { keepTests } from '../../report/combine-documents.ts';
+import { sumPoints } from '../../runner/verdict/points.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
-import { sumPoints } from '../../verdict/points.ts';
 import { covers } from '../record/adjustment-targets.ts';
 import { openTests } from './adjusted-points.ts';
 import { runsIn, type SubmissionGrade } from './class-document.ts';

@@ -1,9 +1,9 @@
 import { listNames } from '../../base/first-names.ts';
 import { groupBy } from '../../base/group-by.ts';
-import { tokenOf } from '../../execution/token.ts';
 import type { FailureReport, TestReport } from '../../report/document.ts';
-import { VERDICTS } from '../../verdict/points.ts';
-import { passesFurtherSeed } from '../../verdict/referee.ts';
+import { tokenOf } from '../../runner/execution/token.ts';
+import { VERDICTS } from '../../runner/verdict/points.ts';
+import { passesFurtherSeed } from '../../runner/verdict/referee.ts';
 import { plannedRunOfSpec } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
 import { portRunOf, type Recorded, testRunsOf } from '../record/referee-units.ts';

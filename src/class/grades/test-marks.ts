@@ -1,12 +1,12 @@
 import { matchesGlobs } from '../../base/globs.ts';
 import { groupsOf } from '../../base/group-by.ts';
-import { overridesForAnyConfig } from '../../execution/replay-line.ts';
 import { hasExtraTests } from '../../labs/courses/course.ts';
 import { makeDocument, type ReportDocument } from '../../report/document.ts';
+import { overridesForAnyConfig } from '../../runner/execution/replay-line.ts';
+import { leadingFailure, VERDICTS } from '../../runner/verdict/points.ts';
+import { evidenceOf } from '../../runner/verdict/referee.ts';
+import { EMPTY_RUN, type FinishedRun } from '../../runner/verdict/run-result.ts';
 import { isHidden, type LabTest } from '../../testkit/lab-test/lab-test.ts';
-import { leadingFailure, VERDICTS } from '../../verdict/points.ts';
-import { evidenceOf } from '../../verdict/referee.ts';
-import { EMPTY_RUN, type FinishedRun } from '../../verdict/run-result.ts';
 import { courseOfSpec, type GradeSpec, plannedRunOfSpec } from '../record/grade-spec.ts';
 import type { ClassEntry, UnitRun } from '../record/journal-record.ts';
 import { judgedSeeds } from '../record/needed-units.ts';

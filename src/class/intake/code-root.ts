@@ -3,11 +3,11 @@
 import { posix } from 'node:path';
 import { decodeText } from '../../base/decode-text.ts';
 import { orElse } from '../../base/or-else.ts';
-import { CONFIG_NAME } from '../../config/config-name.ts';
-import { parseJson } from '../../config/parse-json.ts';
 import { asSettings } from '../../languages/typescript/build/read-settings.ts';
-import { codeFolderIn } from '../../submission/code-folders.ts';
-import type { Sign } from '../../submission/submission.ts';
+import { CONFIG_NAME } from '../../runner/config/config-name.ts';
+import { parseJson } from '../../runner/config/parse-json.ts';
+import { codeFolderIn } from '../../runner/submission/code-folders.ts';
+import type { Sign } from '../../runner/submission/submission.ts';
 
 type Files = ReadonlyMap<string, Buffer>;
 

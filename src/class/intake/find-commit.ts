@@ -2,7 +2,7 @@ import { lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, posix, sep } from 'node:path';
 import { textOrBytes } from '../../base/decode-text.ts';
 import { orElse } from '../../base/or-else.ts';
-import { folderTree } from '../../submission/folder-tree.ts';
+import { folderTree } from '../../runner/submission/folder-tree.ts';
 import { type Commit, SAME_CODE_MAX } from '../record/journal-record.ts';
 import type { ArchiveLabel } from './archive/archive-entry.ts';
 import { CodePaths, essenceOf, type Grading, hasIdleParts } from './git/code-paths.ts';

@@ -6,10 +6,10 @@ import { matchesGlobs, nameFitting } from '../../base/globs.ts';
 import { isVendored } from '../../base/is-vendored.ts';
 import { shownPath } from '../../base/paths.ts';
 import { shellWord } from '../../base/shell-word.ts';
-import { CONFIG_NAME } from '../../config/config-name.ts';
 import { dotFilesOfTests, isDotFile, isOfTools } from '../../languages/go/handout/dot-files.ts';
 import { placeholdersBelow } from '../../languages/go/handout/empty-folders.ts';
 import { isSource } from '../../languages/go/handout/lay-over.ts';
+import { CONFIG_NAME } from '../../runner/config/config-name.ts';
 import { type HandoutLayout, layoutOf } from './student-files.ts';
 import { inOrder, readWithVendor, type SubmissionFiles, storeFiles } from './submission-files.ts';
 

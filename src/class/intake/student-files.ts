@@ -4,7 +4,7 @@ import { matchesGlobs } from '../../base/globs.ts';
 import { groupBy, groupsOf } from '../../base/group-by.ts';
 import { isVendored } from '../../base/is-vendored.ts';
 import { isSource, mayBeNeeded } from '../../languages/go/handout/lay-over.ts';
-import { digestOf } from '../../submission/cache.ts';
+import { digestOf } from '../../runner/submission/cache.ts';
 import { archiveEnding } from './archive/extract-archive.ts';
 import { inOrder, type SubmissionFiles, TOLD_MAX } from './submission-files.ts';
 

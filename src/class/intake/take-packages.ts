@@ -1,9 +1,9 @@
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { listNames } from '../../base/first-names.ts';
-import type { LoadedConfig } from '../../config/load-config.ts';
 import { packCoursePackages, unpackPackages } from '../../languages/typescript/build/course-packages.ts';
 import { packageOf } from '../../languages/typescript/build/npm-packages.ts';
+import type { LoadedConfig } from '../../runner/config/load-config.ts';
 
 /**
  * Copies the course's npm packages into a run folder, above the code of the submissions. There, replay lines find them as

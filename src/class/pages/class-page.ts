@@ -5,7 +5,7 @@ import { foldedList, html, type Markup, withCode, withCommas } from '../../pages
 import { renderPage } from '../../pages/render-page.ts';
 import { brokenRule } from '../../report/losses.ts';
 import { machineNote } from '../../report/machine-note.ts';
-import { sumPoints } from '../../verdict/points.ts';
+import { sumPoints } from '../../runner/verdict/points.ts';
 import { adjustmentLines, changeText, isReviewed, lossesOf } from '../grades/adjusted-points.ts';
 import { bonusOf } from '../grades/bonus.ts';
 import { type ClassDocument, type ClassSummary, isAbsent } from '../grades/class-document.ts';

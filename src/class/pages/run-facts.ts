@@ -1,6 +1,6 @@
 import { showNumber } from '../../base/show-number.ts';
 import { html, type Markup } from '../../pages/markup.ts';
-import type { ScoringRule } from '../../verdict/points.ts';
+import type { ScoringRule } from '../../runner/verdict/points.ts';
 import { type RunIdentity, runsIn, type SubmissionGrade } from '../grades/class-document.ts';
 
 /** Number of characters shown of a digest. The tooltip has all of them. */

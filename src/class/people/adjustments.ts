@@ -3,7 +3,7 @@ import { listIds } from '../../base/first-names.ts';
 import { groupBy, groupsOf } from '../../base/group-by.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { suggest } from '../../base/suggest.ts';
-import { expandParts, findTest } from '../../config/names.ts';
+import { expandParts, findTest } from '../../runner/config/names.ts';
 import { decisionsOf, overriderOf, targetIdOf, targetsOf, WHOLE } from '../record/adjustment-targets.ts';
 import { courseOfSpec, type GradeSpec } from '../record/grade-spec.ts';
 import type { Adjustment, ClassEntry } from '../record/journal-record.ts';

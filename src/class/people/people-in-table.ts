@@ -2,7 +2,7 @@ import { LabsError } from '../../base/errors.ts';
 import { uniqueBy } from '../../base/group-by.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { suggest } from '../../base/suggest.ts';
-import type { Assignment } from '../../config/assignments.ts';
+import type { Assignment } from '../../runner/config/assignments.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
 import { lettersOf, type Meaning, MOODLE_PARTICIPANT } from '../tables/columns.ts';
 import { answerIn, type Row, type Table } from '../tables/table.ts';

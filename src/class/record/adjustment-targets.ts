@@ -1,5 +1,5 @@
+import { sumPoints } from '../../runner/verdict/points.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
-import { sumPoints } from '../../verdict/points.ts';
 import type { GradeSpec } from './grade-spec.ts';
 import type { Adjustment } from './journal-record.ts';
 

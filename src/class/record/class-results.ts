@@ -1,6 +1,6 @@
-import { IDLE_MACHINE } from '../../verdict/plain-runs.ts';
-import { countedRuns } from '../../verdict/repeats.ts';
-import { judgeSeed, type SeedFacts } from '../../verdict/test-rulings.ts';
+import { IDLE_MACHINE } from '../../runner/verdict/plain-runs.ts';
+import { countedRuns } from '../../runner/verdict/repeats.ts';
+import { judgeSeed, type SeedFacts } from '../../runner/verdict/test-rulings.ts';
 import type {
   BundledRecord,
   ClassEntry,

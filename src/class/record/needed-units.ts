@@ -1,7 +1,7 @@
 // Which of a test's seeds count, and which of them still have to run.
 
-import { countedSeeds, needsRun, untilLost } from '../../verdict/repeats.ts';
-import { judgeSeed } from '../../verdict/test-rulings.ts';
+import { countedSeeds, needsRun, untilLost } from '../../runner/verdict/repeats.ts';
+import { judgeSeed } from '../../runner/verdict/test-rulings.ts';
 import type { ClassResults } from './class-results.ts';
 import { type GradeSpec, hasReferee } from './grade-spec.ts';
 import type { UnitRun } from './journal-record.ts';

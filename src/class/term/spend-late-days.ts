@@ -1,4 +1,4 @@
-import type { Assignment } from '../../config/assignments.ts';
+import type { Assignment } from '../../runner/config/assignments.ts';
 import { judgeLateness } from '../grades/judge-lateness.ts';
 import type { GradeSpec } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { sumPoints } from '../../verdict/points.ts';
+import { sumPoints } from '../../runner/verdict/points.ts';
 import { adjustmentLines } from '../grades/adjusted-points.ts';
 import { bonusOf } from '../grades/bonus.ts';
 import type { GradedClass } from '../grades/mark-changes.ts';

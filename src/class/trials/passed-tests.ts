@@ -1,5 +1,5 @@
 import { buildId } from '../../base/build-id.ts';
-import { digestOf, readCachedJson, writeCached } from '../../submission/cache.ts';
+import { digestOf, readCachedJson, writeCached } from '../../runner/submission/cache.ts';
 import { type GradeSpec, testOfSpec } from '../record/grade-spec.ts';
 import { type Code, seedsOf } from '../record/units.ts';
 

@@ -1,13 +1,13 @@
 import { LabsError } from '../../base/errors.ts';
 import { firstNames } from '../../base/first-names.ts';
 import { shownLine, shownText } from '../../base/shown-text.ts';
-import type { LoadedConfig } from '../../config/load-config.ts';
+import type { LoadedConfig } from '../../runner/config/load-config.ts';
+import { sumPoints } from '../../runner/verdict/points.ts';
+import { realClockLine } from '../../runner/verdict/referee.ts';
+import { isAtLimitOfMachine } from '../../runner/verdict/repeats.ts';
 import { STEPS_END } from '../../testkit/lab-test/failure.ts';
 import { isScenario, partOf } from '../../testkit/lab-test/lab-test.ts';
 import { showScenarioLine } from '../../testkit/lab-test/user-scenario.ts';
-import { sumPoints } from '../../verdict/points.ts';
-import { realClockLine } from '../../verdict/referee.ts';
-import { isAtLimitOfMachine } from '../../verdict/repeats.ts';
 import { type GradeSpec, machineOfSpec, testOfSpec } from '../record/grade-spec.ts';
 import type { SolutionFailure } from './solution-trial.ts';
 

@@ -1,8 +1,8 @@
 import { known } from '../../base/assert.ts';
 import { groupBy, uniqueBy } from '../../base/group-by.ts';
 import { budgetFor } from '../../languages/go/go-test/package-budget.ts';
+import { failsTest, isSimulated, PLAIN_SEED } from '../../runner/verdict/referee.ts';
 import type { Original } from '../../testkit/lab-test/original.ts';
-import { failsTest, isSimulated, PLAIN_SEED } from '../../verdict/referee.ts';
 import { ClassResults } from '../record/class-results.ts';
 import { type GradeSpec, testOfSpec } from '../record/grade-spec.ts';
 import type { SolutionRecord, UnitRecord, UnitRun } from '../record/journal-record.ts';

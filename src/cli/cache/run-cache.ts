@@ -2,9 +2,9 @@ import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { showNumber } from '../../base/show-number.ts';
-import { endBackgroundProcesses } from '../../execution/background/socket-path.ts';
-import { openCache } from '../../submission/cache.ts';
-import { CACHE_BYTES_MAX, sizeBytes } from '../../submission/prune-cache.ts';
+import { endBackgroundProcesses } from '../../runner/execution/background/socket-path.ts';
+import { openCache } from '../../runner/submission/cache.ts';
+import { CACHE_BYTES_MAX, sizeBytes } from '../../runner/submission/prune-cache.ts';
 
 /** `labs cache`. Returns the text to print. @throws LabsError when the folder cannot be written. */
 export function runCache({ clear, stop }: { clear?: boolean; stop?: boolean }): string {

@@ -4,8 +4,8 @@ import { printNotes } from '../../base/print-notes.ts';
 import { killEach, treeOf } from '../../base/sandbox/process-tree.ts';
 import type { Plan } from '../../plan/plan.ts';
 import type { ReportDocument } from '../../report/document.ts';
-import { failsTest, isSimulated } from '../../verdict/referee.ts';
-import { type FinishedRun, isPending, skippedResult } from '../../verdict/run-result.ts';
+import { failsTest, isSimulated } from '../../runner/verdict/referee.ts';
+import { type FinishedRun, isPending, skippedResult } from '../../runner/verdict/run-result.ts';
 
 /** A pause between two writings is this many times as long as the first of them took. */
 const PAUSE_PER_WRITING = 10;

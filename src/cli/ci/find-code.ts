@@ -14,20 +14,20 @@ import { readHandout } from '../../class/intake/staff-files.ts';
 import { stubsIn } from '../../class/intake/stray-code.ts';
 import { IGNORED_FOLDERS, readSubmission, TOLD_MAX } from '../../class/intake/submission-files.ts';
 import { takeFiles } from '../../class/intake/take-files.ts';
-import { CONFIG_NAME } from '../../config/config-name.ts';
-import { findIsolation } from '../../execution/isolation.ts';
-import { unbuiltRun } from '../../execution/unbuilt-run.ts';
 import { entriesOf } from '../../labs/courses/course.ts';
 import type { Workspace } from '../../plan/workspace.ts';
 import type { ReportDocument } from '../../report/document.ts';
-import { handoutsBelow } from '../../submission/code-folders.ts';
-import { signsFor } from '../../submission/find-submission.ts';
-import { folderTree } from '../../submission/folder-tree.ts';
+import { CONFIG_NAME } from '../../runner/config/config-name.ts';
+import { findIsolation } from '../../runner/execution/isolation.ts';
+import { unbuiltRun } from '../../runner/execution/unbuilt-run.ts';
+import { handoutsBelow } from '../../runner/submission/code-folders.ts';
+import { signsFor } from '../../runner/submission/find-submission.ts';
+import { folderTree } from '../../runner/submission/folder-tree.ts';
+import { type HandIn, reviewItemOf } from '../../runner/verdict/hand-in.ts';
+import { ruled } from '../../runner/verdict/ruling.ts';
+import type { FinishedRun } from '../../runner/verdict/run-result.ts';
+import { DOUBTFUL_HAND_IN } from '../../runner/verdict/submission-rulings.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
-import { type HandIn, reviewItemOf } from '../../verdict/hand-in.ts';
-import { ruled } from '../../verdict/ruling.ts';
-import type { FinishedRun } from '../../verdict/run-result.ts';
-import { DOUBTFUL_HAND_IN } from '../../verdict/submission-rulings.ts';
 
 export interface FoundCode {
   /** Undefined if the code is in its usual place, or none could be taken from the submission. */

@@ -1,5 +1,5 @@
 import type { Command, Option } from 'commander';
-import type { LoadedConfig } from '../../config/load-config.ts';
+import type { LoadedConfig } from '../../runner/config/load-config.ts';
 import { REPORTERS } from '../report-options.ts';
 
 /**

@@ -1,10 +1,10 @@
-import { seekingRaces } from '../../execution/seeking-races.ts';
-import { TestRunner, type TestRunnerOptions } from '../../execution/test-runner.ts';
 import type { RunToExplain } from '../../failures/explain/record-for.ts';
+import { seekingRaces } from '../../runner/execution/seeking-races.ts';
+import { TestRunner, type TestRunnerOptions } from '../../runner/execution/test-runner.ts';
+import type { PlannedRun } from '../../runner/verdict/run-result.ts';
 import type { Aspect } from '../../testkit/lab-test/observed-run/observed-run.ts';
 import type { RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { endOf, shownFailure } from '../../testkit/lab-test/test-run.ts';
-import type { PlannedRun } from '../../verdict/run-result.ts';
 import type { ChosenRun } from '../choose-run.ts';
 import { hasQuestion, type Questions } from './explain-options.ts';
 

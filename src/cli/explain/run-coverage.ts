@@ -2,10 +2,6 @@ import chalk from 'chalk';
 import { EXIT, LabsError } from '../../base/errors.ts';
 import { showNumber } from '../../base/show-number.ts';
 import { shownLine } from '../../base/shown-text.ts';
-import { planRuns } from '../../execution/plan.ts';
-import { requirePort } from '../../execution/require-port.ts';
-import { TestRunner } from '../../execution/test-runner.ts';
-import { WorkerPool } from '../../execution/worker-pool.ts';
 import {
   asCoverProfile,
   asLcov,
@@ -20,8 +16,12 @@ import { chooseTests } from '../../plan/choose-tests.ts';
 import { parseJobs } from '../../plan/parse-count.ts';
 import { openForPorts } from '../../plan/workspace.ts';
 import { loadCode } from '../../round/load-code.ts';
+import { planRuns } from '../../runner/execution/plan.ts';
+import { requirePort } from '../../runner/execution/require-port.ts';
+import { TestRunner } from '../../runner/execution/test-runner.ts';
+import { WorkerPool } from '../../runner/execution/worker-pool.ts';
+import type { PlannedRun } from '../../runner/verdict/run-result.ts';
 import type { RecordedCode } from '../../testkit/lab-test/observed-run/run-record.ts';
-import type { PlannedRun } from '../../verdict/run-result.ts';
 import { findRun } from '../find-run.ts';
 import { checkOutput, writeOutput } from '../output-file.ts';
 import { terminalSpinner } from '../spinner.ts';

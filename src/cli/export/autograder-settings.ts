@@ -3,15 +3,15 @@ import { uniqueBy } from '../../base/group-by.ts';
 import { readJsonText } from '../../base/read-input.ts';
 import type { GradeSpec } from '../../class/record/grade-spec.ts';
 import { gradingLimits, publicSeeds } from '../../class/run/make-spec.ts';
-import { assignmentsOf } from '../../config/assignments.ts';
-import { type LoadedConfig, usualParts } from '../../config/load-config.ts';
-import { expandParts } from '../../config/names.ts';
-import { parseJson } from '../../config/parse-json.ts';
-import type { Config } from '../../config/schema.ts';
 import { requiredParts } from '../../plan/gate.ts';
 import { type OpenRequest, openConfig } from '../../plan/open-config.ts';
 import { gradedPart } from '../../report/graded-part.ts';
-import { orNothing } from '../../submission/or-nothing.ts';
+import { assignmentsOf } from '../../runner/config/assignments.ts';
+import { type LoadedConfig, usualParts } from '../../runner/config/load-config.ts';
+import { expandParts } from '../../runner/config/names.ts';
+import { parseJson } from '../../runner/config/parse-json.ts';
+import type { Config } from '../../runner/config/schema.ts';
+import { orNothing } from '../../runner/submission/or-nothing.ts';
 import { withStaffScenarios } from '../grade/staff-scenarios.ts';
 
 /** A config as its file has it, without defaults. */

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join, posix, relative, sep } from 'node:path';
 import { uniqueBy } from '../../base/group-by.ts';
-import type { LoadedConfig, LoadedScenarios } from '../../config/load-config.ts';
-import type { Config } from '../../config/schema.ts';
 import { liesIn } from '../../plan/scenarios/origins.ts';
 import { SOLVED_MARK, solvedMark } from '../../plan/scenarios/solved-mark.ts';
+import type { LoadedConfig, LoadedScenarios } from '../../runner/config/load-config.ts';
+import type { Config } from '../../runner/config/schema.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import { isLeftover } from '../init/is-leftover.ts';
 

@@ -1,6 +1,6 @@
 import { jobMemoryMb } from '../../base/sandbox/sandbox.ts';
 import type { AutograderFile } from '../../class/autograders/autograder.ts';
-import type { Config } from '../../config/schema.ts';
+import type { Config } from '../../runner/config/schema.ts';
 import type { GradingSystem } from './describe-machine.ts';
 
 interface Platform {

@@ -1,11 +1,11 @@
 import { LabsError } from '../../base/errors.ts';
 import { listIds, listNames } from '../../base/first-names.ts';
-import type { LoadedConfig } from '../../config/load-config.ts';
-import { requiredPoints } from '../../config/resolve-config.ts';
 import { refuseHiddenIn } from '../../plan/scenarios/refuse-hidden.ts';
 import { gradedPart } from '../../report/graded-part.ts';
+import type { LoadedConfig } from '../../runner/config/load-config.ts';
+import { requiredPoints } from '../../runner/config/resolve-config.ts';
+import { sumPoints } from '../../runner/verdict/points.ts';
 import { isHidden } from '../../testkit/lab-test/lab-test.ts';
-import { sumPoints } from '../../verdict/points.ts';
 import type { AutograderSettings } from './autograder-settings.ts';
 import { filesToCarry } from './carry-scenarios.ts';
 

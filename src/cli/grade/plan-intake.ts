@@ -14,7 +14,7 @@ import type { ClassEntry } from '../../class/record/journal-record.ts';
 import { readDropped } from '../../class/run/dropped-file.ts';
 import { classIn, resultsIn } from '../../class/run/graded-class.ts';
 import type { RunFolder } from '../../class/run/run-folder.ts';
-import { assignmentsOf } from '../../config/assignments.ts';
+import { assignmentsOf } from '../../runner/config/assignments.ts';
 import type { Target } from './find-target.ts';
 import type { GradeOptions } from './grade-options.ts';
 import type { Intake } from './grade-plan.ts';

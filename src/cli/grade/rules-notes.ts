@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { shownLine } from '../../base/shown-text.ts';
 import { courseOfSpec, type GradeSpec } from '../../class/record/grade-spec.ts';
-import { requiredPoints } from '../../config/resolve-config.ts';
+import { requiredPoints } from '../../runner/config/resolve-config.ts';
 
 /**
  * Says what a run grades with. Paths cannot tell whether a config is the staff's or has come with a submission, so a person has

@@ -7,14 +7,14 @@ import { isOutside, realPath, shownPath } from '../../base/paths.ts';
 import { readJsonText } from '../../base/read-input.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import { pathsInRoster } from '../../class/people/roster.ts';
-import { CONFIG_NAME } from '../../config/config-name.ts';
-import { parseJson } from '../../config/parse-json.ts';
 import { foldersAbove } from '../../languages/typescript/build/folders-above.ts';
 import { conventionalModule } from '../../languages/typescript/build/locate.ts';
 import { topOfCode } from '../../plan/scenarios/origins.ts';
-import { SIGNS } from '../../submission/find-submission.ts';
-import { findPrograms } from '../../submission/glomers/find-programs.ts';
-import { orNothing } from '../../submission/or-nothing.ts';
+import { CONFIG_NAME } from '../../runner/config/config-name.ts';
+import { parseJson } from '../../runner/config/parse-json.ts';
+import { SIGNS } from '../../runner/submission/find-submission.ts';
+import { findPrograms } from '../../runner/submission/glomers/find-programs.ts';
+import { orNothing } from '../../runner/submission/or-nothing.ts';
 
 const ofStudents = z.object({ studentFiles: z.array(z.string()) }).partial();
 const places = ofStudents

@@ -1,8 +1,8 @@
 import { LabsError } from '../../base/errors.ts';
 import { shownPath } from '../../base/paths.ts';
-import type { LoadedConfig } from '../../config/load-config.ts';
 import { addScenarios, withScenarioTests } from '../../plan/scenarios/add-scenarios.ts';
 import { submittedIn } from '../../plan/scenarios/origins.ts';
+import type { LoadedConfig } from '../../runner/config/load-config.ts';
 import { scenarioTest } from '../../scenarios/with-scenarios.ts';
 import type { ScenarioFile } from '../../testkit/lab-test/user-scenario.ts';
 

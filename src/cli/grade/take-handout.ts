@@ -5,7 +5,7 @@ import { shownPath } from '../../base/paths.ts';
 import { printNotes } from '../../base/print-notes.ts';
 import { keepHandout, readHandout, type StaffFiles } from '../../class/intake/staff-files.ts';
 import { type GradeSpec, handoutIn } from '../../class/record/grade-spec.ts';
-import type { LoadedConfig } from '../../config/load-config.ts';
+import type { LoadedConfig } from '../../runner/config/load-config.ts';
 
 /**
  * Makes sure that a run has its copy of the staff's files, and returns them; undefined for a run of our own tests.

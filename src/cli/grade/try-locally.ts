@@ -2,10 +2,10 @@ import { join } from 'node:path';
 import { LocalExecutor } from '../../class/executors/local-executor.ts';
 import { readHandout } from '../../class/intake/staff-files.ts';
 import { gradingLimits, makeSpec, publicSeeds } from '../../class/run/make-spec.ts';
-import type { LoadedConfig } from '../../config/load-config.ts';
-import { findIsolation } from '../../execution/isolation.ts';
-import { usualJobs } from '../../execution/usual-jobs.ts';
 import { gradedPart } from '../../report/graded-part.ts';
+import type { LoadedConfig } from '../../runner/config/load-config.ts';
+import { findIsolation } from '../../runner/execution/isolation.ts';
+import { usualJobs } from '../../runner/execution/usual-jobs.ts';
 import type { Solution } from './find-solutions.ts';
 import { type Trial, trySolutions } from './try-solution.ts';
 

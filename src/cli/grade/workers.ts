@@ -6,9 +6,9 @@ import { Connection } from '../../class/queue/connect.ts';
 import { QueueExecutor } from '../../class/queue/queue-executor.ts';
 import type { GradeSpec } from '../../class/record/grade-spec.ts';
 import type { RunFolder } from '../../class/run/run-folder.ts';
-import { requireIsolation } from '../../execution/isolation.ts';
-import type { ProcessIsolation } from '../../execution/messages.ts';
 import { parseJobs } from '../../plan/parse-count.ts';
+import { requireIsolation } from '../../runner/execution/isolation.ts';
+import type { ProcessIsolation } from '../../runner/execution/messages.ts';
 import type { ClassOptions } from './grade-options.ts';
 
 /** Where the tests of a class run. */

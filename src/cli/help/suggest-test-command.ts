@@ -1,7 +1,7 @@
 import { LabsError } from '../../base/errors.ts';
 import { shellWord } from '../../base/shell-word.ts';
-import { partsCalled } from '../../config/names.ts';
 import { COURSES } from '../../labs/courses/registry.ts';
+import { partsCalled } from '../../runner/config/names.ts';
 
 /** @throws LabsError with the right command line, if the words of an unknown command mean `labs test`. */
 export function suggestTestCommand([first = '', ...rest]: readonly string[]): void {

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { writeWhole } from '../../base/write-whole.ts';
 import { SOLVED_MARK } from '../../plan/scenarios/solved-mark.ts';
-import { orNothing } from '../../submission/or-nothing.ts';
+import { orNothing } from '../../runner/submission/or-nothing.ts';
 import { TOOL } from './workspace-files.ts';
 
 /** In a lab's folder. Each line has a digest and a path from the workspace, as `sha256sum` prints them. */

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { orNothing } from '../../submission/or-nothing.ts';
+import { orNothing } from '../../runner/submission/or-nothing.ts';
 
 /** `![text](target)` or `[text](target)`, the definition `[label]: target`, and the attribute of a tag. */
 const TARGETS = [

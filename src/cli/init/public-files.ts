@@ -7,7 +7,7 @@ import { LabsError } from '../../base/errors.ts';
 import { realPath, shownPath } from '../../base/paths.ts';
 import { printNotes } from '../../base/print-notes.ts';
 import { SOLVED_MARK } from '../../plan/scenarios/solved-mark.ts';
-import { orNothing } from '../../submission/or-nothing.ts';
+import { orNothing } from '../../runner/submission/or-nothing.ts';
 import { picturesOf } from './pictures-of.ts';
 
 export const FOR_STAFF = /(^|\/)(solution\/|(bugs\.json|hidden\.ts)$)/i;

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { isOutside, realPath } from '../../base/paths.ts';
-import { orNothing } from '../../submission/or-nothing.ts';
+import { orNothing } from '../../runner/submission/or-nothing.ts';
 import { isLeftover } from './is-leftover.ts';
 import { PICTURE } from './pictures-of.ts';
 

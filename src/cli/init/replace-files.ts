@@ -1,7 +1,7 @@
 import { lstatSync, mkdirSync, readFileSync, renameSync, statSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { writeWhole } from '../../base/write-whole.ts';
-import { orNothing } from '../../submission/or-nothing.ts';
+import { orNothing } from '../../runner/submission/or-nothing.ts';
 import type { HandedOut } from './handed-out.ts';
 
 /** True if both are files, with the same bytes. */

@@ -5,11 +5,11 @@ import { LabsError } from '../../base/errors.ts';
 import { orElse } from '../../base/or-else.ts';
 import { isOutside, realPath, shownPath } from '../../base/paths.ts';
 import { readJsonText } from '../../base/read-input.ts';
-import { CONFIG_NAME } from '../../config/config-name.ts';
-import { parseJson } from '../../config/parse-json.ts';
 import { findCourse, UNNAMED_COURSE } from '../../labs/courses/registry.ts';
 import { courseOf, findLabTree, type LabTree } from '../../languages/go/build/go-target.ts';
 import { STAFF_ONLY } from '../../plan/scenarios/load-labs.ts';
+import { CONFIG_NAME } from '../../runner/config/config-name.ts';
+import { parseJson } from '../../runner/config/parse-json.ts';
 import type { Language } from '../../sdk/lab.ts';
 
 /** A folder to which labs can be added. Paths are real and absolute. */

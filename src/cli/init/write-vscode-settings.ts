@@ -2,7 +2,7 @@ import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { makeFolder } from '../../base/make-folder.ts';
-import { findSubmission } from '../../submission/find-submission.ts';
+import { findSubmission } from '../../runner/submission/find-submission.ts';
 import { labsCommand } from '../labs-command.ts';
 import { writeOutput } from '../output-file.ts';
 

@@ -4,7 +4,7 @@ import { LabsError } from '../../base/errors.ts';
 import { makeFolder } from '../../base/make-folder.ts';
 import { realPath, shownPath } from '../../base/paths.ts';
 import { shellWord } from '../../base/shell-word.ts';
-import { CONFIG_NAME } from '../../config/config-name.ts';
+import { CONFIG_NAME } from '../../runner/config/config-name.ts';
 import { begunParts } from '../ci/begun-parts.ts';
 import { packTool } from '../pack-tool.ts';
 import { workflowFor } from './workflow-for.ts';

@@ -1,9 +1,9 @@
 import { printNotes } from '../../base/print-notes.ts';
 import { wrapText } from '../../base/wrap-text.ts';
-import { searchesFor } from '../../execution/search/search-runs.ts';
 import { makePlan } from '../../plan/make-plan.ts';
 import type { ConfigOptions } from '../../plan/options.ts';
 import type { PlannedTest } from '../../plan/plan.ts';
+import { searchesFor } from '../../runner/execution/search/search-runs.ts';
 import { isSearch, partOf } from '../../testkit/lab-test/lab-test.ts';
 import { writeText } from '../lay-out-console.ts';
 import { windowColumns } from '../window-columns.ts';

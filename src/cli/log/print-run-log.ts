@@ -1,12 +1,12 @@
 import { groupBy } from '../../base/group-by.ts';
-import type { LogFile } from '../../execution/log-file.ts';
 import { repetitionForLog } from '../../failures/explain/add-causes.ts';
 import type { Explainer } from '../../failures/explain/explainer.ts';
 import type { LogView } from '../../report/log/log-view.ts';
 import { addedEntries, byTime } from '../../report/log/run-log.ts';
 import { LimitedExplainer } from '../../round/limited-explainer.ts';
+import type { LogFile } from '../../runner/execution/log-file.ts';
+import type { FinishedRun } from '../../runner/verdict/run-result.ts';
 import type { LogEntry } from '../../testkit/lab-test/observed-run/log-entry.ts';
-import type { FinishedRun } from '../../verdict/run-result.ts';
 import { formatLog } from './format-log.ts';
 
 const WRITE_CHARS = 2 ** 16;

@@ -5,7 +5,7 @@ import { classIn, gradedClass } from '../../class/run/graded-class.ts';
 import { mergeRuns } from '../../class/run/merge-runs.ts';
 import { RunFolder } from '../../class/run/run-folder.ts';
 import { TermFolder } from '../../class/term/term-folder.ts';
-import { findAssignment } from '../../config/assignments.ts';
+import { findAssignment } from '../../runner/config/assignments.ts';
 import { printEnd } from '../grade/conclude-plan.ts';
 import { concludeRun, inTerm, type Term, termConfig } from '../grade/conclude-run.ts';
 

@@ -1,6 +1,6 @@
 import { RunFolder } from '../../class/run/run-folder.ts';
 import { TermFolder } from '../../class/term/term-folder.ts';
-import { findAssignment } from '../../config/assignments.ts';
+import { findAssignment } from '../../runner/config/assignments.ts';
 import { concludePlan } from '../grade/conclude-plan.ts';
 import { inTerm } from '../grade/conclude-run.ts';
 import { runPlan } from '../grade/run-plan.ts';

@@ -1,14 +1,14 @@
 import chalk from 'chalk';
 import { uniqueBy } from '../../base/group-by.ts';
-import type { Schedule } from '../../execution/schedule/schedule.ts';
-import { tokenOf } from '../../execution/token.ts';
 import { causesOf } from '../../report/causes.ts';
 import { makeDocument, type ReportDocument, type RunContext } from '../../report/document.ts';
 import { textSoFar } from '../../report/formats/text.ts';
 import { MAX_TEXT_CHARS, presentable } from '../../report/presentable.ts';
 import { explainOne, ownPlacesIn } from '../../round/explain-round.ts';
 import type { TestRound } from '../../round/test-round.ts';
-import { type FinishedRun, isFailure, isPending } from '../../verdict/run-result.ts';
+import type { Schedule } from '../../runner/execution/schedule/schedule.ts';
+import { tokenOf } from '../../runner/execution/token.ts';
+import { type FinishedRun, isFailure, isPending } from '../../runner/verdict/run-result.ts';
 import { windowColumns } from '../window-columns.ts';
 import { rowsSoFar, type ShowSoFar } from './progress.ts';
 

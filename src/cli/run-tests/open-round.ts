@@ -1,8 +1,8 @@
 import { LabsError } from '../../base/errors.ts';
-import { isolationIn } from '../../execution/isolation.ts';
-import type { ProcessIsolation } from '../../execution/messages.ts';
 import type { Plan } from '../../plan/plan.ts';
 import { type RoundTools, TestRound } from '../../round/test-round.ts';
+import { isolationIn } from '../../runner/execution/isolation.ts';
+import type { ProcessIsolation } from '../../runner/execution/messages.ts';
 import { explainerFor } from '../explain/explainer-for.ts';
 
 /**

@@ -1,9 +1,6 @@
 import chalk from 'chalk';
 import { groupBy, groupsOf, uniqueBy } from '../../base/group-by.ts';
 import { wrapText } from '../../base/wrap-text.ts';
-import type { RunningTest } from '../../execution/run-progress.ts';
-import type { Schedule } from '../../execution/schedule/schedule.ts';
-import { tokenOf } from '../../execution/token.ts';
 import type { Style } from '../../plan/plan-reports.ts';
 import type { Closing } from '../../report/closing-lines.ts';
 import { makeDocument, type ReportDocument, type RunContext } from '../../report/document.ts';
@@ -14,9 +11,18 @@ import { type Terminal, testLine } from '../../report/test-line.ts';
 import { plannedName } from '../../report/test-name.ts';
 import { outcomesOfPart } from '../../report/test-outcome.ts';
 import { verdictLines } from '../../report/verdict-lines.ts';
+import type { RunningTest } from '../../runner/execution/run-progress.ts';
+import type { Schedule } from '../../runner/execution/schedule/schedule.ts';
+import { tokenOf } from '../../runner/execution/token.ts';
+import { withAnswers } from '../../runner/verdict/judge-results.ts';
+import {
+  type FinishedRun,
+  isFailure,
+  isPending,
+  type PlannedRun,
+  skippedResult,
+} from '../../runner/verdict/run-result.ts';
 import { isSearch, type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
-import { withAnswers } from '../../verdict/judge-results.ts';
-import { type FinishedRun, isFailure, isPending, type PlannedRun, skippedResult } from '../../verdict/run-result.ts';
 import { labsCommand } from '../labs-command.ts';
 import { terminalSpinner } from '../spinner.ts';
 import { windowColumns } from '../window-columns.ts';

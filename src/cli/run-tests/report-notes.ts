@@ -1,12 +1,12 @@
 import { listIds } from '../../base/first-names.ts';
-import type { LoadedConfig } from '../../config/load-config.ts';
-import { loweredLimits } from '../../config/schema.ts';
 import { isInSuite, testsOf } from '../../labs/courses/course.ts';
 import { type Plan, searchesWhileIdle } from '../../plan/plan.ts';
 import type { ReportDocument } from '../../report/document.ts';
 import { verdictLines } from '../../report/verdict-lines.ts';
+import type { LoadedConfig } from '../../runner/config/load-config.ts';
+import { loweredLimits } from '../../runner/config/schema.ts';
+import type { FinishedRun } from '../../runner/verdict/run-result.ts';
 import { isSearch } from '../../testkit/lab-test/lab-test.ts';
-import type { FinishedRun } from '../../verdict/run-result.ts';
 
 /** The green screen suggests at least this many seeds. */
 const MORE_SEEDS = 20;

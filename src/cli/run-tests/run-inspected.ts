@@ -2,17 +2,17 @@ import inspector from 'node:inspector';
 import { pathToFileURL } from 'node:url';
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
-import { type Player, playTest } from '../../execution/play-test.ts';
-import { ScheduledRuns } from '../../execution/schedule/scheduled-runs.ts';
 import { BUNDLE_NAME } from '../../languages/typescript/build/bundle-source-map.ts';
 import { VmHost } from '../../languages/typescript/vm-host.ts';
 import { runsOf } from '../../plan/plan.ts';
 import type { RoundListener, TestRound } from '../../round/test-round.ts';
+import { type Player, playTest } from '../../runner/execution/play-test.ts';
+import { ScheduledRuns } from '../../runner/execution/schedule/scheduled-runs.ts';
+import type { LoadedSubmission } from '../../runner/submission/loaded-submission.ts';
+import { readBundle } from '../../runner/submission/read-bundle.ts';
+import type { FinishedRun, PlannedRun } from '../../runner/verdict/run-result.ts';
 import { playableTest } from '../../scenarios/play/playable-test.ts';
-import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
-import { readBundle } from '../../submission/read-bundle.ts';
 import { observedRun } from '../../testkit/lab-test/observed-run/observed-run.ts';
-import type { FinishedRun, PlannedRun } from '../../verdict/run-result.ts';
 
 /** Waits for a debugger and makes the runs in this process, where breakpoints in the student's files are hit. */
 export async function runInspected(round: TestRound, address: string, listener: RoundListener): Promise<FinishedRun[]> {

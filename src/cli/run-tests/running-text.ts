@@ -1,6 +1,6 @@
 import { showNumber } from '../../base/show-number.ts';
 import { shownLine } from '../../base/shown-text.ts';
-import type { RunningTest } from '../../execution/run-progress.ts';
+import type { RunningTest } from '../../runner/execution/run-progress.ts';
 
 /** The names of shorter runs would only flicker. */
 const NAMED_AFTER_MS = 5_000;

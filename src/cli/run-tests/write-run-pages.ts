@@ -1,14 +1,14 @@
 import { join } from 'node:path';
 import { uniqueBy } from '../../base/group-by.ts';
 import { makeFolder } from '../../base/make-folder.ts';
-import { replayLine } from '../../execution/replay-line.ts';
-import { TestRunner } from '../../execution/test-runner.ts';
-import { tokenOf } from '../../execution/token.ts';
 import { renderRunPage } from '../../pages/render-run-page.ts';
 import type { RunContext } from '../../report/document.ts';
 import { loadCode } from '../../round/load-code.ts';
 import type { TestRound } from '../../round/test-round.ts';
-import type { FinishedRun } from '../../verdict/run-result.ts';
+import { replayLine } from '../../runner/execution/replay-line.ts';
+import { TestRunner } from '../../runner/execution/test-runner.ts';
+import { tokenOf } from '../../runner/execution/token.ts';
+import type { FinishedRun } from '../../runner/verdict/run-result.ts';
 import { writeOutput } from '../output-file.ts';
 
 /**

@@ -7,10 +7,10 @@ import { courseOfSpec } from '../../class/record/grade-spec.ts';
 import { settleTerm } from '../../class/term/settle-term.ts';
 import type { TermDocument } from '../../class/term/term-document.ts';
 import { TERM_NAME, TermFolder } from '../../class/term/term-folder.ts';
-import { assignmentsOf } from '../../config/assignments.ts';
 import { openConfig } from '../../plan/open-config.ts';
 import type { ConfigOptions } from '../../plan/options.ts';
 import { markOfScore, scoreText, shortMark } from '../../report/mark.ts';
+import { assignmentsOf } from '../../runner/config/assignments.ts';
 import { inTerm, termFiles } from '../grade/conclude-run.ts';
 import { termWarnings } from './term-warnings.ts';
 

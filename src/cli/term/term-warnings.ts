@@ -6,10 +6,10 @@ import { differencesOf } from '../../class/grades/differences.ts';
 import type { GradedClass } from '../../class/grades/mark-changes.ts';
 import type { GradeSpec } from '../../class/record/grade-spec.ts';
 import { spelledAsSaved } from '../../class/run/changed-settings.ts';
-import { assignmentsOf } from '../../config/assignments.ts';
-import type { LoadedConfig } from '../../config/load-config.ts';
-import { partsCalled } from '../../config/names.ts';
 import { gradedPart } from '../../report/graded-part.ts';
+import { assignmentsOf } from '../../runner/config/assignments.ts';
+import type { LoadedConfig } from '../../runner/config/load-config.ts';
+import { partsCalled } from '../../runner/config/names.ts';
 import { withSavedScenarios, withStaffScenarios } from '../grade/staff-scenarios.ts';
 
 /** Warnings about runs that were graded under another policy than the config has now. */

@@ -18,14 +18,14 @@ import { gradesOf } from '../../class/run/graded-class.ts';
 import { withNames } from '../../class/run/private-names.ts';
 import type { RunFolder } from '../../class/run/run-folder.ts';
 import { shownTime, timeOfEntry } from '../../class/tables/read-time.ts';
-import { overridesForAnyConfig, replayLine } from '../../execution/replay-line.ts';
 import { asidesOf } from '../../report/asides.ts';
 import { HIDDEN } from '../../report/hide-tests.ts';
 import { accountText, ruleText } from '../../report/losses.ts';
 import { shortMark } from '../../report/mark.ts';
+import { overridesForAnyConfig, replayLine } from '../../runner/execution/replay-line.ts';
+import { describeRuling } from '../../runner/verdict/registry.ts';
 import { isHidden, isScenario } from '../../testkit/lab-test/lab-test.ts';
 import { showScenarioLine } from '../../testkit/lab-test/user-scenario.ts';
-import { describeRuling } from '../../verdict/registry.ts';
 
 const DO_NOT_PASS_ON = 'this is hidden from the student: do not pass the next lines on';
 

@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
-import { TestRunner, type TestRunnerOptions } from '../../execution/test-runner.ts';
-import type { Bounds } from '../../execution/work.ts';
+import { TestRunner, type TestRunnerOptions } from '../../runner/execution/test-runner.ts';
+import type { Bounds } from '../../runner/execution/work.ts';
 import type { RootCause } from '../../testkit/lab-test/root-cause.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import { SourceFiles } from '../own-code/source-files.ts';

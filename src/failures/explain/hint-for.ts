@@ -1,7 +1,7 @@
+import type { FinishedRun } from '../../runner/verdict/run-result.ts';
 import { isHidden } from '../../testkit/lab-test/lab-test.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import { type Hint, hintsOf } from '../../testkit/lab-test/worded.ts';
-import type { FinishedRun } from '../../verdict/run-result.ts';
 
 /** The amount of help in a failure: none, the mistake and its rule, or also the simplest scenario that shows it. */
 export type HintLevel = 'off' | 'rule' | 'scenario';

@@ -1,5 +1,5 @@
 import { INLINED } from '../../languages/go/wasm/describe-panic.ts';
-import { placesIn, type SourcePlace } from '../../submission/stack-map.ts';
+import { placesIn, type SourcePlace } from '../../runner/submission/stack-map.ts';
 import { STEPS_END } from '../../testkit/lab-test/failure.ts';
 import { type FailureValues, TEST_PASSES } from '../../testkit/lab-test/test-run.ts';
 

@@ -1,7 +1,7 @@
 import type { ErrorPlace } from '../../base/errors.ts';
 import { uniqueBy } from '../../base/group-by.ts';
 import { shownLine } from '../../base/shown-text.ts';
-import { placesIn } from '../../submission/stack-map.ts';
+import { placesIn } from '../../runner/submission/stack-map.ts';
 import type { Certainty } from '../../testkit/lab-test/certainty.ts';
 import { type ProvedPlace, type QuotedLine, quoteLine, type RootCause } from '../../testkit/lab-test/root-cause.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';

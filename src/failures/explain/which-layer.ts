@@ -1,14 +1,14 @@
 import { uniqueBy } from '../../base/group-by.ts';
 import { findReference } from '../../base/reference-path.ts';
-import type { LoadedConfig } from '../../config/load-config.ts';
-import type { ProcessIsolation } from '../../execution/messages.ts';
-import { runPlan } from '../../execution/run-plan.ts';
 import { RAFT_ENTRY } from '../../labs/raft/entry.ts';
-import { loadVersion } from '../../submission/load-version.ts';
-import type { Snapshot } from '../../submission/snapshot.ts';
-import type { Submission } from '../../submission/submission.ts';
+import type { LoadedConfig } from '../../runner/config/load-config.ts';
+import type { ProcessIsolation } from '../../runner/execution/messages.ts';
+import { runPlan } from '../../runner/execution/run-plan.ts';
+import { loadVersion } from '../../runner/submission/load-version.ts';
+import type { Snapshot } from '../../runner/submission/snapshot.ts';
+import type { Submission } from '../../runner/submission/submission.ts';
+import type { FinishedRun, PlannedRun, RunResult } from '../../runner/verdict/run-result.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
-import type { FinishedRun, PlannedRun, RunResult } from '../../verdict/run-result.ts';
 
 /** Number of seeds with which each layer is tried. A single run may pass with other code by chance. */
 const SEEDS = 2;

@@ -1,4 +1,4 @@
-import { placesIn, type SourcePlace } from '../../submission/stack-map.ts';
+import { placesIn, type SourcePlace } from '../../runner/submission/stack-map.ts';
 import type { Remark } from '../../testkit/lab-test/remarks.ts';
 import type { QuotedLine, RootCause } from '../../testkit/lab-test/root-cause.ts';
 

@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import { placesIn } from '../../submission/stack-map.ts';
+import { placesIn } from '../../runner/submission/stack-map.ts';
 import { promptReplication } from '../../testkit/contract/replicated.ts';
 import { type Action, recorded, toldOf } from '../../testkit/lab-test/actions/action.ts';
 import { describeHold } from '../../testkit/lab-test/describe-hold.ts';

@@ -1,5 +1,5 @@
 import { entryOf, MARK, OUTCOME, outcomeOf, siteOf } from '../../harness/nodes/variables/line-log.ts';
-import type { StackMap } from '../../submission/stack-map.ts';
+import type { StackMap } from '../../runner/submission/stack-map.ts';
 import type { RecordedCode } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { Program } from '../source/program.ts';
 import type { OwnCode } from './code-of-run.ts';

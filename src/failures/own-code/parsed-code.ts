@@ -1,5 +1,5 @@
 import { remembered } from '../../base/remembered.ts';
-import type { StackMap } from '../../submission/stack-map.ts';
+import type { StackMap } from '../../runner/submission/stack-map.ts';
 import type { RecordedCode, RecordedStep, RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { Effect } from '../source/effects.ts';
 import { Program } from '../source/program.ts';

@@ -3,7 +3,7 @@ import { basename, dirname, join, relative, resolve } from 'node:path';
 import { shownPath } from '../../base/paths.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { isInPackage } from '../../languages/typescript/build/npm-packages.ts';
-import type { StackMap } from '../../submission/stack-map.ts';
+import type { StackMap } from '../../runner/submission/stack-map.ts';
 
 /** Longer files are not shown: nobody wrote them by hand. */
 const SOURCE_BYTES_MAX = 400_000;

@@ -1,5 +1,5 @@
 import { kindOf } from '../../harness/faults/registry.ts';
-import type { RunResult } from '../../verdict/run-result.ts';
+import type { RunResult } from '../../runner/verdict/run-result.ts';
 import { type FaultLine, faultLines } from '../record/fault-lines.ts';
 
 /** Number of lost messages, and of holds, that are named one by one. More of them are only counted. */

@@ -3,8 +3,8 @@ import { UNOMITTABLE } from '../../harness/faults/injector.ts';
 import { delaysMessages } from '../../harness/holds.ts';
 import type { Hold } from '../../harness/nodes/hold.ts';
 import { lossId, QUANTITIES, type Variation } from '../../harness/variation.ts';
+import { isFailure, type RunResult } from '../../runner/verdict/run-result.ts';
 import { signatureOf } from '../../testkit/lab-test/signature.ts';
-import { isFailure, type RunResult } from '../../verdict/run-result.ts';
 
 /** Precision with which the search finds the end of the test, ms. */
 const END_PRECISION_MS = 5;

@@ -1,5 +1,5 @@
 import { power } from '../../base/portable-math.ts';
-import type { SourcePlace } from '../../submission/stack-map.ts';
+import type { SourcePlace } from '../../runner/submission/stack-map.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { FailureValues } from '../../testkit/lab-test/test-run.ts';
 import { actsForCaller } from '../source/acts-for-caller.ts';

@@ -2,8 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { realPath } from '../../base/paths.ts';
 import { type LabTree, labFolders } from '../../languages/go/build/go-target.ts';
-import { LAB_ENTRIES } from '../../submission/lab-entries.ts';
-import { orNothing } from '../../submission/or-nothing.ts';
+import { LAB_ENTRIES } from '../../runner/submission/lab-entries.ts';
+import { orNothing } from '../../runner/submission/or-nothing.ts';
 import { SCENARIO_SUFFIX } from '../../testkit/lab-test/user-scenario.ts';
 
 export const SCENARIO_FOLDERS: readonly string[] = [

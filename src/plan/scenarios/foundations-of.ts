@@ -1,7 +1,7 @@
 import { LabsError } from '../../base/errors.ts';
 import { shownText } from '../../base/shown-text.ts';
 import { suggest } from '../../base/suggest.ts';
-import { LAB_ENTRIES } from '../../submission/lab-entries.ts';
+import { LAB_ENTRIES } from '../../runner/submission/lab-entries.ts';
 import { withFoundations } from '../../testkit/lab-test/lab-entry.ts';
 import { type DeclaredLab, lineOfKey, type ScenarioScript } from '../../testkit/lab-test/user-scenario.ts';
 

@@ -6,11 +6,11 @@ import { LabsError } from '../../base/errors.ts';
 import { groupsOf } from '../../base/group-by.ts';
 import { realPath, shownPath } from '../../base/paths.ts';
 import { shownText } from '../../base/shown-text.ts';
-import type { LoadedScenarios } from '../../config/load-config.ts';
+import type { LoadedScenarios } from '../../runner/config/load-config.ts';
+import { digestOf, readCachedJson, writeCached } from '../../runner/submission/cache.ts';
+import { stateOf } from '../../runner/submission/cached-build.ts';
 import type { BundledFile, LoadProblem } from '../../scenarios/compile/bundle-scenarios.ts';
 import { sourceOf } from '../../scenarios/realms/load-script.ts';
-import { digestOf, readCachedJson, writeCached } from '../../submission/cache.ts';
-import { stateOf } from '../../submission/cached-build.ts';
 import type { ScenarioFile, ScenarioLine } from '../../testkit/lab-test/user-scenario.ts';
 import { bundleFiles, type Confinement, listScripts } from './run-steps.ts';
 

@@ -4,8 +4,8 @@ import { LabsError } from '../../base/errors.ts';
 import { listNames } from '../../base/first-names.ts';
 import { realPath, shownPath } from '../../base/paths.ts';
 import { shownLine } from '../../base/shown-text.ts';
-import type { LoadedConfig } from '../../config/load-config.ts';
-import { partsCalled, testsOfPackage } from '../../config/names.ts';
+import type { LoadedConfig } from '../../runner/config/load-config.ts';
+import { partsCalled, testsOfPackage } from '../../runner/config/names.ts';
 import { SCENARIO_SUFFIX } from '../../testkit/lab-test/user-scenario.ts';
 
 /** Replaces each file or folder among the names of a command by the names of its scenarios. @throws LabsError if a file has none. */

@@ -1,7 +1,7 @@
 import { LabsError } from '../../base/errors.ts';
 import { shownPath } from '../../base/paths.ts';
 import { shownLine } from '../../base/shown-text.ts';
-import type { LoadedScenarios } from '../../config/load-config.ts';
+import type { LoadedScenarios } from '../../runner/config/load-config.ts';
 
 /**
  * Checks files that students are going to get.

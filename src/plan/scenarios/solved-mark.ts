@@ -2,7 +2,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'jsonc-parser';
 import * as z from 'zod';
-import { orNothing } from '../../submission/or-nothing.ts';
+import { orNothing } from '../../runner/submission/or-nothing.ts';
 import { type ScenarioFile, type ScenarioScript, VALUE_KINDS } from '../../testkit/lab-test/user-scenario.ts';
 
 /**

@@ -1,4 +1,4 @@
-import type { Verdict } from '../../verdict/points.ts';
+import type { Verdict } from '../../runner/verdict/points.ts';
 import type { ReportFormat } from '../format.ts';
 import { outcomeLine, placeOf } from '../outcome-text.ts';
 import { nameOf, outcomesOf, type TestOutcome } from '../test-outcome.ts';

@@ -1,6 +1,6 @@
 import type { Variation } from '../../harness/variation.ts';
-import type { RunResult } from '../../verdict/run-result.ts';
-import { hasExcusedHang } from '../../verdict/run-rulings.ts';
+import type { RunResult } from '../../runner/verdict/run-result.ts';
+import { hasExcusedHang } from '../../runner/verdict/run-rulings.ts';
 
 /** A warning about the answer to a "what if". */
 export interface Caveat {

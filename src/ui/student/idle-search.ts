@@ -1,7 +1,7 @@
 import { known } from '../../base/assert.ts';
-import { RunHistory } from '../../execution/run-history.ts';
-import { KnownCauses } from '../../execution/search/known-causes.ts';
-import { Search } from '../../execution/search/search.ts';
+import { RunHistory } from '../../runner/execution/run-history.ts';
+import { KnownCauses } from '../../runner/execution/search/known-causes.ts';
+import { Search } from '../../runner/execution/search/search.ts';
 import { isSearch } from '../../testkit/lab-test/lab-test.ts';
 import {
   hasFailed,

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
-import type { ResultCache } from '../../execution/result-cache.ts';
-import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
-import { orNothing } from '../../submission/or-nothing.ts';
+import type { ResultCache } from '../../runner/execution/result-cache.ts';
+import type { LoadedSubmission } from '../../runner/submission/loaded-submission.ts';
+import { orNothing } from '../../runner/submission/or-nothing.ts';
 import { keyOf } from '../lru-cache.ts';
 
 /** The code of one lab at one moment. */

@@ -1,16 +1,16 @@
-import type { LoadedConfig } from '../../config/load-config.ts';
-import type { ReplayContext } from '../../execution/replay-line.ts';
-import type { ResultCache } from '../../execution/result-cache.ts';
-import type { ScheduleRules } from '../../execution/schedule/rules.ts';
 import type { Explainer } from '../../failures/explain/explainer.ts';
 import type { NotBegun } from '../../plan/not-begun.ts';
 import type { Cause } from '../../report/causes.ts';
 import type { ReportDocument } from '../../report/document.ts';
-import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
-import type { ProbedFile } from '../../submission/probed-file.ts';
+import type { LoadedConfig } from '../../runner/config/load-config.ts';
+import type { ReplayContext } from '../../runner/execution/replay-line.ts';
+import type { ResultCache } from '../../runner/execution/result-cache.ts';
+import type { ScheduleRules } from '../../runner/execution/schedule/rules.ts';
+import type { LoadedSubmission } from '../../runner/submission/loaded-submission.ts';
+import type { ProbedFile } from '../../runner/submission/probed-file.ts';
+import type { PlannedRun } from '../../runner/verdict/run-result.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import type { LabTest } from '../../testkit/lab-test/lab-test.ts';
-import type { PlannedRun } from '../../verdict/run-result.ts';
 
 /** The code and the tests that a student's page is about, as the command line and the config choose them. */
 export interface Project {

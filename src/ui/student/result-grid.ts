@@ -1,15 +1,13 @@
 import { known } from '../../base/assert.ts';
 import { groupBy, uniqueBy } from '../../base/group-by.ts';
-import type { ScheduleRules } from '../../execution/schedule/rules.ts';
-import { type Schedule, schedule } from '../../execution/schedule/schedule.ts';
-import type { Search } from '../../execution/search/search.ts';
 import type { Variation } from '../../harness/variation.ts';
 import { RAFT_ENTRY } from '../../labs/raft/entry.ts';
 import type { Problem, RunName } from '../../pages/student-data.ts';
 import type { NotBegun } from '../../plan/not-begun.ts';
-import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
-import { isSearch, type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
-import { VERDICTS } from '../../verdict/points.ts';
+import type { ScheduleRules } from '../../runner/execution/schedule/rules.ts';
+import { type Schedule, schedule } from '../../runner/execution/schedule/schedule.ts';
+import type { Search } from '../../runner/execution/search/search.ts';
+import { VERDICTS } from '../../runner/verdict/points.ts';
 import {
   type FinishedRun,
   isLuckTrial,
@@ -19,7 +17,9 @@ import {
   type RunResult,
   type SkipReason,
   skippedResult,
-} from '../../verdict/run-result.ts';
+} from '../../runner/verdict/run-result.ts';
+import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
+import { isSearch, type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
 import { LruCache } from '../lru-cache.ts';
 import type { LabBuild } from './lab-build.ts';
 

@@ -1,10 +1,10 @@
 import { basename } from 'node:path';
 import type { FSWatcher } from 'chokidar';
 import * as z from 'zod';
-import { CONFIG_NAME } from '../../config/config-name.ts';
-import { MAX_SEED } from '../../execution/token.ts';
 import { variation } from '../../failures/shrink/run-file.ts';
 import type { Problem, StudentActions } from '../../pages/student-data.ts';
+import { CONFIG_NAME } from '../../runner/config/config-name.ts';
+import { MAX_SEED } from '../../runner/execution/token.ts';
 import { type Action, action, type Site } from '../site.ts';
 import { problemOf } from './problem.ts';
 import type { Project } from './project.ts';

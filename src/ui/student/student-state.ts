@@ -6,8 +6,8 @@ import type { Problem, Score, SeedView, Status, StudentState, TestView } from '.
 import type { PartReport } from '../../report/document.ts';
 import { markOf } from '../../report/mark.ts';
 import { plannedName } from '../../report/test-name.ts';
+import { VERDICTS } from '../../runner/verdict/points.ts';
 import { isScenario, isSearch } from '../../testkit/lab-test/lab-test.ts';
-import { VERDICTS } from '../../verdict/points.ts';
 import { searchedRuns } from './idle-search.ts';
 import { hasFailed, isCurrent, isStub, type Row, type Slot } from './result-grid.ts';
 import { untraced } from './seek-causes.ts';

@@ -9,7 +9,7 @@ import { gradedPart } from '../../report/graded-part.ts';
 import { judge } from '../../report/judgement.ts';
 import { codeIn, codeText } from '../../report/quoted-code.ts';
 import { type VerdictLine, verdictLines } from '../../report/verdict-lines.ts';
-import { type FinishedRun, isFurtherSearch, isPending, skippedResult } from '../../verdict/run-result.ts';
+import { type FinishedRun, isFurtherSearch, isPending, skippedResult } from '../../runner/verdict/run-result.ts';
 import { editorLink } from './problem.ts';
 import type { Project } from './project.ts';
 import { isCurrent, plannedRunOf, type Row, type Slot } from './result-grid.ts';

@@ -1,6 +1,6 @@
 import { statfsSync, statSync } from 'node:fs';
 import { type FSWatcher, watch } from 'chokidar';
-import { orNothing } from '../../submission/or-nothing.ts';
+import { orNothing } from '../../runner/submission/or-nothing.ts';
 import { SCENARIO_SUFFIX } from '../../testkit/lab-test/user-scenario.ts';
 
 /** Time without changes after which a save is complete. Editors write a file in several steps. */

@@ -264,7 +264,8 @@ describe.skipIf(lacks('make'))('autolab', () => {
 
   // Another user's own processes would count against the limit.
   it.skipIf(lacks('prlimit') || process.getuid?.() !== 0)('takes one job under its limit of 100 processes', () => {
-    const script = "import('./dist/execution/usual-jobs.js').then(({ usualJobs }) => process.exit(usualJobs() + 10))";
+    const script =
+      "import('./dist/runner/execution/usual-jobs.js').then(({ usualJobs }) => process.exit(usualJobs() + 10))";
     expect(spawnSync('prlimit', ['--nproc=100', process.execPath, '-e', script], { cwd: packagePath() }).status).toBe(
       11,
     );

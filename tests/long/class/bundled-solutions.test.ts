@@ -7,7 +7,7 @@ import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { filesBelow } from '../../../src/base/files-below.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { runBundled } from '../../../src/class/trials/run-bundled.ts';
-import { LAB_ENTRIES } from '../../../src/submission/lab-entries.ts';
+import { LAB_ENTRIES } from '../../../src/runner/submission/lab-entries.ts';
 import { folderWith, labs as fullLabs } from '../../cli/labs.ts';
 import { Desk, HAS_SANDBOX } from '../../desk.ts';
 import { gradesIn } from '../../example-class.ts';

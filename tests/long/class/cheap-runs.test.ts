@@ -8,7 +8,7 @@ import { LocalExecutor } from '../../../src/class/executors/local-executor.ts';
 import type { UnitRun } from '../../../src/class/record/journal-record.ts';
 import { unitsOf } from '../../../src/class/record/units.ts';
 import { makeSpec } from '../../../src/class/run/make-spec.ts';
-import { loadConfig } from '../../../src/config/load-config.ts';
+import { loadConfig } from '../../../src/runner/config/load-config.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';

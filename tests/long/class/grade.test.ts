@@ -14,7 +14,7 @@ import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import type { ClassDocument, SubmissionGrade } from '../../../src/class/grades/class-document.ts';
-import { findIsolation } from '../../../src/execution/isolation.ts';
+import { findIsolation } from '../../../src/runner/execution/isolation.ts';
 import {
   brokenMembers,
   buggyMembers,

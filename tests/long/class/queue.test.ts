@@ -10,7 +10,7 @@ import { packagePath } from '../../../src/base/package-path.ts';
 import { Connection } from '../../../src/class/queue/connect.ts';
 import { QueueWorker } from '../../../src/class/queue/queue-worker.ts';
 import { findToolchain } from '../../../src/languages/go/build/toolchain.ts';
-import { orNothing } from '../../../src/submission/or-nothing.ts';
+import { orNothing } from '../../../src/runner/submission/or-nothing.ts';
 import { brokenMembers, buggyMembers, type ClassMember, correctMembers, writeClass } from '../../class.ts';
 import { folderWith, labs, withoutNotes } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';

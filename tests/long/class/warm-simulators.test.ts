@@ -6,9 +6,9 @@ import { treeOf } from '../../../src/base/sandbox/process-tree.ts';
 import { LocalExecutor } from '../../../src/class/executors/local-executor.ts';
 import { unitsOf } from '../../../src/class/record/units.ts';
 import { makeSpec } from '../../../src/class/run/make-spec.ts';
-import { loadConfig } from '../../../src/config/load-config.ts';
-import { findIsolation } from '../../../src/execution/isolation.ts';
-import { orNothing } from '../../../src/submission/or-nothing.ts';
+import { loadConfig } from '../../../src/runner/config/load-config.ts';
+import { findIsolation } from '../../../src/runner/execution/isolation.ts';
+import { orNothing } from '../../../src/runner/submission/or-nothing.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { HAS_SANDBOX } from '../../hostile/grade-hostile.ts';
 

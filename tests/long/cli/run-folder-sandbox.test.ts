@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
-import { WorkerProcess } from '../../../src/execution/worker-process.ts';
+import { WorkerProcess } from '../../../src/runner/execution/worker-process.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith, raftModule } from '../../cli/labs.ts';
 import { HAS_SANDBOX } from '../../desk.ts';

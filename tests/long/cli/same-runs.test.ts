@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { runsOf } from '../../../src/plan/plan.ts';
-import { isVaried } from '../../../src/verdict/run-result.ts';
+import { isVaried } from '../../../src/runner/verdict/run-result.ts';
 import { handout2026 } from '../../go/handout-2026.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { expectSameRuns, PARTS, planOf } from '../../unit/plan/same-runs.ts';

@@ -2,9 +2,9 @@ import { cpSync, readdirSync, readFileSync, utimesSync, writeFileSync } from 'no
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { findTest } from '../../../src/config/names.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
-import { judgeRun, type PlayRun } from '../../../src/verdict/run-rulings.ts';
+import { findTest } from '../../../src/runner/config/names.ts';
+import { judgeRun, type PlayRun } from '../../../src/runner/verdict/run-rulings.ts';
 import { byCoursePages } from '../../by-course-pages.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith, stable } from '../../cli/labs.ts';

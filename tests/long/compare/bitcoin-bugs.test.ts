@@ -5,7 +5,7 @@ import { rulesFrom } from '../../../reference/systems/bitcoin/chain-options.ts';
 import { nextTarget } from '../../../reference/systems/bitcoin/check-header.ts';
 import type { Transaction } from '../../../reference/systems/bitcoin/transaction.ts';
 import { bundleSystem } from '../../../src/compare/bundle-system.ts';
-import type { SourcePatch } from '../../../src/submission/source-patch.ts';
+import type { SourcePatch } from '../../../src/runner/submission/source-patch.ts';
 import { type Mesh, onMesh, paymentOf, pays, person, QUICK_CHAIN } from './mesh.ts';
 
 const { Y, Z, Q } = person;

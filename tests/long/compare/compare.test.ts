@@ -6,7 +6,7 @@ import { findSystem } from '../../../src/cli/compare/compare-choice.ts';
 import { readySystems } from '../../../src/cli/compare/compare-systems.ts';
 import type { ComparedSystem } from '../../../src/compare/comparison.ts';
 import type { Proportion } from '../../../src/compare/papers/proportions.ts';
-import { loadConfig } from '../../../src/config/load-config.ts';
+import { loadConfig } from '../../../src/runner/config/load-config.ts';
 import { folderWith, IDLE_RAFT, labs, raftModule } from '../../cli/labs.ts';
 import { runUnderPlan } from './run-under-plan.ts';
 

@@ -6,7 +6,7 @@ import { runOnSeeds } from '../../../src/cli/compare/compare-systems.ts';
 import { planOfBug, runPlantedBug } from '../../../src/cli/compare/run-compare.ts';
 import type { SystemBug } from '../../../src/compare/system-bug.ts';
 import { SYSTEMS } from '../../../src/compare/systems/registry.ts';
-import { loadConfig } from '../../../src/config/load-config.ts';
+import { loadConfig } from '../../../src/runner/config/load-config.ts';
 
 const submission = { folder: packagePath('reference', 'labs'), config: loadConfig(packagePath()) };
 

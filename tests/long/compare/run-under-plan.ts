@@ -7,7 +7,7 @@ import { SYSTEMS } from '../../../src/compare/systems/registry.ts';
 import { TOPOLOGIES } from '../../../src/compare/topology.ts';
 import { WORKLOADS } from '../../../src/compare/workloads/registry.ts';
 import { VmHost } from '../../../src/languages/typescript/vm-host.ts';
-import type { SourcePatch } from '../../../src/submission/source-patch.ts';
+import type { SourcePatch } from '../../../src/runner/submission/source-patch.ts';
 
 export interface PlanNames {
   workload: string;

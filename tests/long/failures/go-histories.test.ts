@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { writePatched } from '../../../src/submission/source-patch.ts';
+import { writePatched } from '../../../src/runner/submission/source-patch.ts';
 import { labs } from '../../cli/in-process.ts';
 import { handout2026 } from '../../go/handout-2026.ts';
 import { hasGo } from '../../go/has-go.ts';

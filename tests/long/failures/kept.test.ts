@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { WorkerProcess } from '../../../src/execution/worker-process.ts';
+import { WorkerProcess } from '../../../src/runner/execution/worker-process.ts';
 import { labs } from '../../cli/in-process.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';

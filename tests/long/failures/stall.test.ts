@@ -3,12 +3,12 @@ import { expect, test } from 'vitest';
 import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { known } from '../../../src/base/assert.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { loadConfig } from '../../../src/config/load-config.ts';
 import { explainRun } from '../../../src/failures/explain/explain-run.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
-import { findSubmission } from '../../../src/submission/find-submission.ts';
-import { readBundle } from '../../../src/submission/read-bundle.ts';
-import { type SourcePatch, writePatched } from '../../../src/submission/source-patch.ts';
+import { loadConfig } from '../../../src/runner/config/load-config.ts';
+import { findSubmission } from '../../../src/runner/submission/find-submission.ts';
+import { readBundle } from '../../../src/runner/submission/read-bundle.ts';
+import { type SourcePatch, writePatched } from '../../../src/runner/submission/source-patch.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { observeWhole } from '../../play-whole.ts';
 

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { known } from '../../../src/base/assert.ts';
-import { runPlan } from '../../../src/execution/run-plan.ts';
 import { addCauses } from '../../../src/failures/explain/add-causes.ts';
 import { Explainer } from '../../../src/failures/explain/explainer.ts';
 import { Explanation } from '../../../src/failures/explain/explanation.ts';
@@ -10,7 +9,8 @@ import { describeStep } from '../../../src/failures/record/describe-step.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
 import { makePlan } from '../../../src/plan/make-plan.ts';
 import { runsOf } from '../../../src/plan/plan.ts';
-import type { SourcePatch } from '../../../src/submission/source-patch.ts';
+import { runPlan } from '../../../src/runner/execution/run-plan.ts';
+import type { SourcePatch } from '../../../src/runner/submission/source-patch.ts';
 import { isSearch } from '../../../src/testkit/lab-test/lab-test.ts';
 import { worded } from '../../../src/testkit/lab-test/worded.ts';
 import { aimOf } from '../../../src/testkit/search/counterexamples/aim-of.ts';

@@ -1,12 +1,12 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { loadConfig } from '../../../src/config/load-config.ts';
-import { findIsolation, requireIsolation } from '../../../src/execution/isolation.ts';
-import { runPlan } from '../../../src/execution/run-plan.ts';
 import { definedTests, PARTS } from '../../../src/labs/registry.ts';
-import { findSubmission } from '../../../src/submission/find-submission.ts';
+import { loadConfig } from '../../../src/runner/config/load-config.ts';
+import { findIsolation, requireIsolation } from '../../../src/runner/execution/isolation.ts';
+import { runPlan } from '../../../src/runner/execution/run-plan.ts';
+import { findSubmission } from '../../../src/runner/submission/find-submission.ts';
+import type { FinishedRun } from '../../../src/runner/verdict/run-result.ts';
 import type { LabTest } from '../../../src/testkit/lab-test/lab-test.ts';
-import type { FinishedRun } from '../../../src/verdict/run-result.ts';
 
 const config = loadConfig(packagePath());
 const SEED = 7;

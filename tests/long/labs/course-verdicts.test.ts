@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
-import { findTest } from '../../../src/config/names.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
+import { findTest } from '../../../src/runner/config/names.ts';
 import type { LabBug } from '../../../src/selfcheck/planted-bug.ts';
 import { runReference } from '../../scenario/services/run-scenario.ts';
 

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { expandParts, findTest } from '../../../src/config/names.ts';
 import { testsOf } from '../../../src/labs/courses/course.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
+import { expandParts, findTest } from '../../../src/runner/config/names.ts';
 import { folderWith, labs, reportedRuns } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { digestsFileOf, REFERENCES } from '../../references.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { GO_BUGS } from '../../../reference/planted-bugs/go/index.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { type SourcePatch, writePatched } from '../../../src/submission/source-patch.ts';
+import { type SourcePatch, writePatched } from '../../../src/runner/submission/source-patch.ts';
 import { labs } from '../../cli/in-process.ts';
 import { changedReference, resultIn } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { checkQuorum } from '../../../reference/variants/raft/check-quorum.ts';
-import { findTest } from '../../../src/config/names.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
-import type { SourcePatch } from '../../../src/submission/source-patch.ts';
+import { findTest } from '../../../src/runner/config/names.ts';
+import type { SourcePatch } from '../../../src/runner/submission/source-patch.ts';
 import type { TestRun } from '../../../src/testkit/lab-test/test-run.ts';
 import { runReference } from '../../scenario/services/run-scenario.ts';
 

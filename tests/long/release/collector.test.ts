@@ -4,7 +4,7 @@ import { definedTest } from '../../../src/labs/registry.ts';
 import { findLabTree } from '../../../src/languages/go/build/go-target.ts';
 import { loadGo } from '../../../src/languages/go/build/load-go.ts';
 import { GoHost } from '../../../src/languages/go/wasm/go-host.ts';
-import { readBundle } from '../../../src/submission/read-bundle.ts';
+import { readBundle } from '../../../src/runner/submission/read-bundle.ts';
 import { runTest } from '../../../src/testkit/lab-test/run-test.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';

@@ -7,7 +7,7 @@ import { comparisonTable } from '../../../src/compare/page/verdict-table.ts';
 import { planOf, type RunPlan } from '../../../src/compare/run-plan.ts';
 import { sweepSystem } from '../../../src/compare/sweep.ts';
 import { SYSTEMS } from '../../../src/compare/systems/registry.ts';
-import { loadConfig } from '../../../src/config/load-config.ts';
+import { loadConfig } from '../../../src/runner/config/load-config.ts';
 
 const config = loadConfig(packagePath());
 const submission = { folder: config.submissionFolder, config };

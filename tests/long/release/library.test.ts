@@ -8,7 +8,7 @@ import { World } from '../../../src/harness/world.ts';
 import { GoHost } from '../../../src/languages/go/wasm/go-host.ts';
 import { GARBAGE_BYTES, LIBRARY_SWITCH } from '../../../src/languages/go/wasm/library-switches.ts';
 import type { Bundle } from '../../../src/languages/typescript/vm-host.ts';
-import { readBundle } from '../../../src/submission/read-bundle.ts';
+import { readBundle } from '../../../src/runner/submission/read-bundle.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 

@@ -6,7 +6,7 @@ import { World } from '../../../src/harness/world.ts';
 import { findLabTree, type LabTree } from '../../../src/languages/go/build/go-target.ts';
 import { loadGo } from '../../../src/languages/go/build/load-go.ts';
 import { GoHost } from '../../../src/languages/go/wasm/go-host.ts';
-import { readBundle } from '../../../src/submission/read-bundle.ts';
+import { readBundle } from '../../../src/runner/submission/read-bundle.ts';
 import { changedReference, resultIn } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { testOnlyPorts } from '../../go/only-ports.ts';

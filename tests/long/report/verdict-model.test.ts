@@ -3,8 +3,6 @@ import { expect } from 'vitest';
 import { known } from '../../../src/base/assert.ts';
 import { groupBy } from '../../../src/base/group-by.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
-import type { ScheduleRules } from '../../../src/execution/schedule/rules.ts';
-import { schedule } from '../../../src/execution/schedule/schedule.ts';
 import { makePlan } from '../../../src/plan/make-plan.ts';
 import { runContext } from '../../../src/plan/plan.ts';
 import { causesOf } from '../../../src/report/causes.ts';
@@ -13,18 +11,28 @@ import { judge } from '../../../src/report/judgement.ts';
 import { surplusNotes } from '../../../src/report/surplus-notes.ts';
 import { outcomesOf } from '../../../src/report/test-outcome.ts';
 import { verdictLines } from '../../../src/report/verdict-lines.ts';
-import type { LabTest } from '../../../src/testkit/lab-test/lab-test.ts';
-import type { RunFailure } from '../../../src/testkit/lab-test/test-run.ts';
+import type { ScheduleRules } from '../../../src/runner/execution/schedule/rules.ts';
+import { schedule } from '../../../src/runner/execution/schedule/schedule.ts';
 import {
   type FinishedRun,
   isPending,
   type PlannedRun,
   type RunResult,
   skippedResult,
-} from '../../../src/verdict/run-result.ts';
-import { judgeOriginalRun } from '../../../src/verdict/run-rulings.ts';
+} from '../../../src/runner/verdict/run-result.ts';
+import { judgeOriginalRun } from '../../../src/runner/verdict/run-rulings.ts';
+import type { LabTest } from '../../../src/testkit/lab-test/lab-test.ts';
+import type { RunFailure } from '../../../src/testkit/lab-test/test-run.ts';
 import { checkProperty } from '../../property.ts';
-import { COURSE_NAMES, OURS, originals, PIPE, runWith, SEARCHING, TERMINAL } from '../../unit/execution/scheduled.ts';
+import {
+  COURSE_NAMES,
+  OURS,
+  originals,
+  PIPE,
+  runWith,
+  SEARCHING,
+  TERMINAL,
+} from '../../unit/runner/execution/scheduled.ts';
 
 const context = runContext(makePlan('list', [], { course: '2026', submission: packagePath('reference', 'labs') }));
 

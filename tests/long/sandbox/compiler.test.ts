@@ -10,9 +10,9 @@ import { findLabTree, type LabTree } from '../../../src/languages/go/build/go-ta
 import { preparationTool } from '../../../src/languages/go/build/preparation-tool.ts';
 import { standardPackages } from '../../../src/languages/go/build/standard-packages.ts';
 import { findToolchain } from '../../../src/languages/go/build/toolchain.ts';
+import { findSubmission } from '../../../src/runner/submission/find-submission.ts';
+import { entryCalled } from '../../../src/runner/submission/lab-entries.ts';
 import { entryOf } from '../../../src/scenarios/own-lab/record.ts';
-import { findSubmission } from '../../../src/submission/find-submission.ts';
-import { entryCalled } from '../../../src/submission/lab-entries.ts';
 import type { LabEntry } from '../../../src/testkit/lab-test/lab-entry.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { filesBelow } from '../../../src/base/files-below.ts';
-import { orNothing } from '../../../src/submission/or-nothing.ts';
+import { orNothing } from '../../../src/runner/submission/or-nothing.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith } from '../../cli/labs.ts';
 

@@ -11,7 +11,7 @@ import { findLabTree, type LabTree } from '../../../src/languages/go/build/go-ta
 import { loadGo } from '../../../src/languages/go/build/load-go.ts';
 import { GoHost } from '../../../src/languages/go/wasm/go-host.ts';
 import type { Bundle } from '../../../src/languages/typescript/vm-host.ts';
-import { readBundle } from '../../../src/submission/read-bundle.ts';
+import { readBundle } from '../../../src/runner/submission/read-bundle.ts';
 import { hasGo } from '../../go/has-go.ts';
 
 const FOLDER = packagePath('tests', 'go', 'habits');

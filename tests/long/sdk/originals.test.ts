@@ -8,7 +8,7 @@ import { layOut } from '../../../src/labs/mapreduce/cluster.ts';
 import { findLabTree, type LabTree } from '../../../src/languages/go/build/go-target.ts';
 import { loadGo } from '../../../src/languages/go/build/load-go.ts';
 import { GoHost } from '../../../src/languages/go/wasm/go-host.ts';
-import { readBundle } from '../../../src/submission/read-bundle.ts';
+import { readBundle } from '../../../src/runner/submission/read-bundle.ts';
 import { hasGo } from '../../go/has-go.ts';
 
 const SEED = process.env.LABS_TEST_SEED ?? '1';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
 import { known } from '../../../src/base/assert.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { loadConfig } from '../../../src/config/load-config.ts';
+import { loadConfig } from '../../../src/runner/config/load-config.ts';
 import { bugsOf } from '../../../src/selfcheck/planted-bug.ts';
 import { checkBug } from '../../../src/selfcheck/selfcheck.ts';
 import { SELFCHECK_COURSES } from '../../selfcheck-courses.ts';

@@ -1,12 +1,12 @@
 import { known } from '../../../src/base/assert.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { loadConfig } from '../../../src/config/load-config.ts';
 import type { Bundle } from '../../../src/languages/typescript/vm-host.ts';
-import { findSubmission } from '../../../src/submission/find-submission.ts';
-import { readBundle } from '../../../src/submission/read-bundle.ts';
-import type { LoadOptions } from '../../../src/submission/submission.ts';
+import { loadConfig } from '../../../src/runner/config/load-config.ts';
+import { findSubmission } from '../../../src/runner/submission/find-submission.ts';
+import { readBundle } from '../../../src/runner/submission/read-bundle.ts';
+import type { LoadOptions } from '../../../src/runner/submission/submission.ts';
+import { judgeRun } from '../../../src/runner/verdict/run-rulings.ts';
 import type { LabTest } from '../../../src/testkit/lab-test/lab-test.ts';
-import { judgeRun } from '../../../src/verdict/run-rulings.ts';
 import { observeWhole } from '../../play-whole.ts';
 
 const config = { ...loadConfig(packagePath()), entries: {} };

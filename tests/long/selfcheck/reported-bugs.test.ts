@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { REPORTED_BUGS } from '../../../reference/planted-bugs/reported/index.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
-import { VERDICTS } from '../../../src/verdict/points.ts';
+import { VERDICTS } from '../../../src/runner/verdict/points.ts';
 import { runReference } from '../../scenario/services/run-scenario.ts';
 
 /** Bug → a test that catches it. */

@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { IdleWorkers } from '../../../dist/execution/idle-workers.js';
+import { IdleWorkers } from '../../../dist/runner/execution/idle-workers.js';
 import { GO } from '../../../scripts/rewrites/go.mjs';
 import { plantedBugs } from '../../../scripts/rewrites/planted-bugs.mjs';
 import { REWRITE_NAMES } from '../../../scripts/rewrites/rewrite.mjs';
@@ -14,7 +14,7 @@ import { Workshop } from '../../../scripts/rewrites/workshop.mjs';
 import { chooseTargets } from '../../../scripts/soak/choose-targets.mjs';
 import { correctDesigns } from '../../../scripts/soak/designs.mjs';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { writePatched } from '../../../src/submission/source-patch.ts';
+import { writePatched } from '../../../src/runner/submission/source-patch.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
 

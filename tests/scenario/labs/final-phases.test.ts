@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { RandomStream } from '../../../src/base/random.ts';
-import { findTest } from '../../../src/config/names.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
 import { longHistory } from '../../../src/labs/shardctrler/situations.ts';
+import { findTest } from '../../../src/runner/config/names.ts';
 import { storedDigests } from '../../stored-digests.ts';
 import { runReference } from '../services/run-scenario.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
-import { judgeRun } from '../../../src/verdict/run-rulings.ts';
+import { judgeRun } from '../../../src/runner/verdict/run-rulings.ts';
 import { runReference } from '../services/run-scenario.ts';
 
 const laterTerm = definedTest('raft/election/later-term');

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
-import { findTest } from '../../../src/config/names.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
-import type { SourcePatch } from '../../../src/submission/source-patch.ts';
+import { findTest } from '../../../src/runner/config/names.ts';
+import type { SourcePatch } from '../../../src/runner/submission/source-patch.ts';
 import { runReference } from '../services/run-scenario.ts';
 
 const CHANGES = {

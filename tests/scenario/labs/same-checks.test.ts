@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
-import { findTest } from '../../../src/config/names.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
+import { findTest } from '../../../src/runner/config/names.ts';
 import { runReference } from '../services/run-scenario.ts';
 
 test('our version of a test of the course makes the check of ErrMaybe, which the course’s verdict ignores', async () => {

@@ -1,14 +1,14 @@
 import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { known } from '../../../src/base/assert.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { loadConfig } from '../../../src/config/load-config.ts';
 import { Explanation } from '../../../src/failures/explain/explanation.ts';
 import type { KeyEvent } from '../../../src/failures/obligations/obligation.ts';
 import type { RuleName } from '../../../src/failures/obligations/rules.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
-import { findSubmission } from '../../../src/submission/find-submission.ts';
-import { readBundle } from '../../../src/submission/read-bundle.ts';
-import type { SourcePatch } from '../../../src/submission/source-patch.ts';
+import { loadConfig } from '../../../src/runner/config/load-config.ts';
+import { findSubmission } from '../../../src/runner/submission/find-submission.ts';
+import { readBundle } from '../../../src/runner/submission/read-bundle.ts';
+import type { SourcePatch } from '../../../src/runner/submission/source-patch.ts';
 import { RecordedRun } from '../../../src/testkit/lab-test/observed-run/recorded-run.ts';
 import type { RunFailure } from '../../../src/testkit/lab-test/test-run.ts';
 import { observeWhole } from '../../play-whole.ts';

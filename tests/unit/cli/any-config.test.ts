@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { beforeAll, expect, it } from 'vitest';
 import { LabsError } from '../../../src/base/errors.ts';
-import { configJsonSchema } from '../../../src/config/schema.ts';
+import { configJsonSchema } from '../../../src/runner/config/schema.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { plannedChange } from '../../pull-requests/planned-change.ts';
 import { commit, requiring } from '../../pull-requests/repository.ts';

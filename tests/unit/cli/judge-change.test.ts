@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { runsOf } from '../../../src/plan/plan.ts';
 import { labTreeOf } from '../../../src/plan/workspace.ts';
-import { findSubmission } from '../../../src/submission/find-submission.ts';
+import { findSubmission } from '../../../src/runner/submission/find-submission.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { handout2026 } from '../../go/handout-2026.ts';
 import { plannedChange } from '../../pull-requests/planned-change.ts';

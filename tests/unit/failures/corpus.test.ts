@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { EDITION } from '../../../src/base/edition.ts';
-import { parseToken } from '../../../src/execution/token.ts';
 import { Corpus } from '../../../src/failures/fuzz/fuzz.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
+import { parseToken } from '../../../src/runner/execution/token.ts';
 import { folderWith } from '../../cli/labs.ts';
 
 const COURSE = findCourse('2022');

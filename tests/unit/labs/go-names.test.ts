@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { GO_WORDING } from '../../../src/languages/go/build/advise.ts';
-import { LoadedSubmission } from '../../../src/submission/loaded-submission.ts';
+import { LoadedSubmission } from '../../../src/runner/submission/loaded-submission.ts';
 import { withGoNames } from '../../../src/testkit/lab-test/go-names.ts';
 
 test('methods get their names in Go, while English words and quoted values stay', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { runsOf } from '../../../src/plan/plan.ts';
-import { isFurtherSearch } from '../../../src/verdict/run-result.ts';
+import { isFurtherSearch } from '../../../src/runner/verdict/run-result.ts';
 import { expectSameRuns, PARTS, planOf } from './same-runs.ts';
 
 test.each([

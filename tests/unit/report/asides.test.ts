@@ -6,9 +6,9 @@ import { makeDocument } from '../../../src/report/document.ts';
 import type { ReportFacts } from '../../../src/report/format.ts';
 import { REPORT_FORMATS } from '../../../src/report/registry.ts';
 import { reportSchema } from '../../../src/report/schema.ts';
+import { EMPTY_RUN, type RunResult } from '../../../src/runner/verdict/run-result.ts';
+import { judgeSeed } from '../../../src/runner/verdict/test-rulings.ts';
 import { TEST_PASSES } from '../../../src/testkit/lab-test/test-run.ts';
-import { EMPTY_RUN, type RunResult } from '../../../src/verdict/run-result.ts';
-import { judgeSeed } from '../../../src/verdict/test-rulings.ts';
 
 const realClock = 'the test started the program sh';
 const PASSED: RunResult = { ...EMPTY_RUN, status: 'passed', failure: null, digest: 'a' };

@@ -11,11 +11,20 @@ import { text } from '../../../src/report/formats/text.ts';
 import { judge } from '../../../src/report/judgement.ts';
 import { reportSchema, STATUSES } from '../../../src/report/schema.ts';
 import { VERDICT_MARKS, verdictLines } from '../../../src/report/verdict-lines.ts';
+import { judgeOriginalRun } from '../../../src/runner/verdict/run-rulings.ts';
 import { ResultGrid } from '../../../src/ui/student/result-grid.ts';
 import { studentVerdicts } from '../../../src/ui/student/student-verdicts.ts';
-import { judgeOriginalRun } from '../../../src/verdict/run-rulings.ts';
 import { checkProperty } from '../../property.ts';
-import { COURSE_NAMES, OURS, originals, PIPE, playAll, runWith, SEARCHING, TERMINAL } from '../execution/scheduled.ts';
+import {
+  COURSE_NAMES,
+  OURS,
+  originals,
+  PIPE,
+  playAll,
+  runWith,
+  SEARCHING,
+  TERMINAL,
+} from '../runner/execution/scheduled.ts';
 
 const options = { course: '2026', reporter: 'text', submission: packagePath('reference', 'labs') };
 const listing = makePlan('list', [], options);

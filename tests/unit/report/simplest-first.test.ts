@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
 import { causesOf } from '../../../src/report/causes.ts';
 import { makeDocument } from '../../../src/report/document.ts';
-import { EMPTY_RUN } from '../../../src/verdict/run-result.ts';
+import { EMPTY_RUN } from '../../../src/runner/verdict/run-result.ts';
 
 const TEXTS = { statement: '', message: '', expected: '', actual: '', hint: '', stack: '' };
 

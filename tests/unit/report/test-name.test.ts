@@ -2,12 +2,12 @@ import { stripVTControlCharacters } from 'node:util';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { createProgress } from '../../../src/cli/run-tests/progress.ts';
-import { schedule } from '../../../src/execution/schedule/schedule.ts';
 import { makePlan } from '../../../src/plan/make-plan.ts';
 import { runContext } from '../../../src/plan/plan.ts';
 import { kindOf } from '../../../src/report/outcome-text.ts';
 import { testName } from '../../../src/report/test-name.ts';
-import { OURS, originals, PIPE, playAll, runWith } from '../execution/scheduled.ts';
+import { schedule } from '../../../src/runner/execution/schedule/schedule.ts';
+import { OURS, originals, PIPE, playAll, runWith } from '../runner/execution/scheduled.ts';
 
 const PORT = { id: '2B/backup', goName: 'TestBackup2B', suite: 'course' };
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { definedTest } from '../../../src/labs/registry.ts';
 import { list } from '../../../src/report/formats/list.ts';
-import { EMPTY_RUN } from '../../../src/verdict/run-result.ts';
-import { judgeRun } from '../../../src/verdict/run-rulings.ts';
+import { EMPTY_RUN } from '../../../src/runner/verdict/run-result.ts';
+import { judgeRun } from '../../../src/runner/verdict/run-rulings.ts';
 import { runReference } from '../../scenario/services/run-scenario.ts';
 import { documentOf, part, run } from './nasty-document.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { loadRecord, storeRecord } from '../../../src/execution/record-file.ts';
 import { asidesOf } from '../../../src/report/asides.ts';
 import { explainingMemoryMb } from '../../../src/round/explaining-budget.ts';
+import { loadRecord, storeRecord } from '../../../src/runner/execution/record-file.ts';
 import { folderWith } from '../../cli/labs.ts';
 
 const ROOM = { limits: { memoryMb: 512 }, jobs: 1, isGo: false, containerMb: Number.POSITIVE_INFINITY };

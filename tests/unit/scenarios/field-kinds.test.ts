@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { TestRunner } from '../../../src/execution/test-runner.ts';
 import { TypeScriptSubmission } from '../../../src/languages/typescript/build/typescript-submission.ts';
+import { TestRunner } from '../../../src/runner/execution/test-runner.ts';
 import { entryOf } from '../../../src/scenarios/own-lab/record.ts';
 import { scenarioTest } from '../../../src/scenarios/with-scenarios.ts';
 import { allowedKinds } from '../../../src/selfcheck/allowed-kinds.ts';

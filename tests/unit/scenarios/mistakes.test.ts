@@ -1,15 +1,15 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { changeFiles } from '../../../bench/change-files.mjs';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { TestRunner } from '../../../src/execution/test-runner.ts';
 import { KeptExplanations } from '../../../src/failures/explain/kept-explanations.ts';
 import { KVRAFT_ENTRY } from '../../../src/labs/kvraft/entry.ts';
 import { KVSRV_ENTRY } from '../../../src/labs/kvsrv/entry.ts';
 import { MAPREDUCE_ENTRY } from '../../../src/labs/mapreduce/entry.ts';
 import { RAFT_ENTRY } from '../../../src/labs/raft/entry.ts';
 import { SHARDKV_ENTRY } from '../../../src/labs/shardkv/entry.ts';
+import { TestRunner } from '../../../src/runner/execution/test-runner.ts';
+import { findSubmission } from '../../../src/runner/submission/find-submission.ts';
 import { scenarioTest } from '../../../src/scenarios/with-scenarios.ts';
-import { findSubmission } from '../../../src/submission/find-submission.ts';
 import { folderWith, IDLE_RAFT, raftModule } from '../../cli/labs.ts';
 import { withRaft } from '../../pull-requests/repository.ts';
 import { compile, IMPORTS, RACES, scenarioFile } from '../../user-scenarios.ts';

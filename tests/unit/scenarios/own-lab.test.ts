@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { TestRunner } from '../../../src/execution/test-runner.ts';
 import { TypeScriptSubmission } from '../../../src/languages/typescript/build/typescript-submission.ts';
+import { TestRunner } from '../../../src/runner/execution/test-runner.ts';
 import { entryOf } from '../../../src/scenarios/own-lab/record.ts';
 import { scenarioTest } from '../../../src/scenarios/with-scenarios.ts';
 import { compile } from '../../user-scenarios.ts';

@@ -1,11 +1,11 @@
 import { posix } from 'node:path';
 import { matchesGlobs } from '../../../base/globs.ts';
 import { orElse } from '../../../base/or-else.ts';
-import { CONFIG_NAME } from '../../../config/config-name.ts';
-import { parseJson } from '../../../config/parse-json.ts';
 import { asSettings } from '../../../languages/typescript/build/read-settings.ts';
-import { LAB_ENTRIES } from '../../../submission/lab-entries.ts';
-import type { Sign } from '../../../submission/submission.ts';
+import { CONFIG_NAME } from '../../../runner/config/config-name.ts';
+import { parseJson } from '../../../runner/config/parse-json.ts';
+import { LAB_ENTRIES } from '../../../runner/submission/lab-entries.ts';
+import type { Sign } from '../../../runner/submission/submission.ts';
 import { archiveEnding } from '../archive/extract-archive.ts';
 import { placesIn, withoutHandedOutStubs } from '../code-root.ts';
 import { gradedFiles, type HandoutLayout } from '../student-files.ts';

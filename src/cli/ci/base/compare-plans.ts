@@ -6,9 +6,9 @@ import { groupBy } from '../../../base/group-by.ts';
 import { shownPath } from '../../../base/paths.ts';
 import type { PlannedTest } from '../../../plan/plan.ts';
 import { labTreeOf } from '../../../plan/workspace.ts';
+import type { PlannedRun } from '../../../runner/verdict/run-result.ts';
 import { partOf } from '../../../testkit/lab-test/lab-test.ts';
 import { USUAL_TIMEOUT_MS } from '../../../testkit/lab-test/original.ts';
-import type { PlannedRun } from '../../../verdict/run-result.ts';
 import { changedTesterFiles, isTestFile } from './tester-files.ts';
 import { changedScenarioFiles, playsTheSame, type Side } from './with-code.ts';
 

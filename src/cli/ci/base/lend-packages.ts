@@ -5,8 +5,8 @@ import { isOutside, realPath } from '../../../base/paths.ts';
 import { foldersAbove } from '../../../languages/typescript/build/folders-above.ts';
 import { isInPackage } from '../../../languages/typescript/build/npm-packages.ts';
 import { asSettings, readSettings } from '../../../languages/typescript/build/read-settings.ts';
-import { folderTree } from '../../../submission/folder-tree.ts';
-import { orNothing } from '../../../submission/or-nothing.ts';
+import { folderTree } from '../../../runner/submission/folder-tree.ts';
+import { orNothing } from '../../../runner/submission/or-nothing.ts';
 import type { Base } from './read-base.ts';
 import { contentOf } from './tester-files.ts';
 

@@ -1,10 +1,10 @@
 import { printNotes } from '../../../base/print-notes.ts';
-import type { Schedule } from '../../../execution/schedule/schedule.ts';
 import type { PlannedTest } from '../../../plan/plan.ts';
 import type { Builds } from '../../../round/builds.ts';
 import type { RoundTools } from '../../../round/test-round.ts';
-import { mayBuildElsewhere } from '../../../verdict/build-errors.ts';
-import type { FinishedRun } from '../../../verdict/run-result.ts';
+import type { Schedule } from '../../../runner/execution/schedule/schedule.ts';
+import { mayBuildElsewhere } from '../../../runner/verdict/build-errors.ts';
+import type { FinishedRun } from '../../../runner/verdict/run-result.ts';
 import { openRound } from '../../run-tests/open-round.ts';
 import { inFolder } from '../in-folder.ts';
 import type { Side } from './with-code.ts';

@@ -2,7 +2,7 @@ import { mkdirSync } from 'node:fs';
 import { LabsError } from '../../../base/errors.ts';
 import { realPath } from '../../../base/paths.ts';
 import { shellWord } from '../../../base/shell-word.ts';
-import { orNothing } from '../../../submission/or-nothing.ts';
+import { orNothing } from '../../../runner/submission/or-nothing.ts';
 import { git } from '../../git.ts';
 import { type Tree, temporaryTree } from './tree.ts';
 import { type Gap, usualRemote, writeCommit } from './write-commit.ts';

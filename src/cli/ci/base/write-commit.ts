@@ -15,7 +15,7 @@ import { LabsError, orError } from '../../../base/errors.ts';
 import { isOutside, realPath, shownPath } from '../../../base/paths.ts';
 import { shellWord } from '../../../base/shell-word.ts';
 import { temporaryFolder } from '../../../base/temporary-folder.ts';
-import { orNothing } from '../../../submission/or-nothing.ts';
+import { orNothing } from '../../../runner/submission/or-nothing.ts';
 import { git } from '../../git.ts';
 import type { Tree } from './tree.ts';
 

@@ -1,4 +1,4 @@
-import { placesIn } from '../../../submission/stack-map.ts';
+import { placesIn } from '../../../runner/submission/stack-map.ts';
 import type { Action } from '../../../testkit/lab-test/actions/action.ts';
 import { isOutputName } from '../../../testkit/lab-test/observations/output-files.ts';
 import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';

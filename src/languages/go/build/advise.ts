@@ -1,4 +1,4 @@
-import type { FailedRun, Wording } from '../../../submission/loaded-submission.ts';
+import type { FailedRun, Wording } from '../../../runner/submission/loaded-submission.ts';
 import { NO_UNCAUGHT_ERROR, STEPS_END } from '../../../testkit/lab-test/failure.ts';
 
 const PAUSE = 'time.Sleep(10 * time.Millisecond) in the loop, a channel or a sync.Cond';

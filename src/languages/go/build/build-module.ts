@@ -4,7 +4,7 @@ import { isLabsError, LabsError } from '../../../base/errors.ts';
 import { packagePath } from '../../../base/package-path.ts';
 import type { Sandbox } from '../../../base/sandbox/sandbox.ts';
 import { whileBuilding } from '../../../base/share-cores.ts';
-import { cacheFolder, digestOf, findCached, writeCached } from '../../../submission/cache.ts';
+import { cacheFolder, digestOf, findCached, writeCached } from '../../../runner/submission/cache.ts';
 import { patchedLibrary } from '../patches/patched-library.ts';
 import { GO_SETTINGS } from '../wasm/go-host.ts';
 import { commonModulesFolder, fetchCommonModules } from './common-modules.ts';

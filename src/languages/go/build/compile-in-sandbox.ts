@@ -5,7 +5,7 @@ import * as z from 'zod';
 import { ProgramFailed } from '../../../base/sandbox/run-program.ts';
 import { type Mount, type ProgramLimits, type Sandbox, SYSTEM_PROGRAMS } from '../../../base/sandbox/sandbox.ts';
 import { askScript } from '../../../base/sandbox/sandboxed-script.ts';
-import { unfinishedBuild } from '../../../submission/unfinished-build.ts';
+import { unfinishedBuild } from '../../../runner/submission/unfinished-build.ts';
 import type { Compiled, CompileRequest } from './compile-request.ts';
 import { GO_SOURCES } from './go-sources.ts';
 import { isNative, staffOf } from './go-target.ts';

@@ -1,5 +1,5 @@
 import { type Answer, resultOf } from '../../../base/sandbox/sandboxed-script.ts';
-import type { WorkerSource } from '../../../execution/idle-workers.ts';
+import type { WorkerSource } from '../../../runner/execution/idle-workers.ts';
 import { compileGo } from './compile.ts';
 import type { Compiled, CompileRequest } from './compile-request.ts';
 

@@ -1,6 +1,6 @@
 /** The program that compiles one lab's program of a submission in Go in a sandbox. */
 import { answerRequest } from '../../../base/sandbox/sandboxed-script.ts';
-import { requireOrdinaryFiles } from '../../../submission/ordinary-files.ts';
+import { requireOrdinaryFiles } from '../../../runner/submission/ordinary-files.ts';
 import { compileGo } from './compile.ts';
 import type { CompileRequest } from './compile-request.ts';
 

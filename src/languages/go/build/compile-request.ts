@@ -1,5 +1,5 @@
-import type { BuildPaths } from '../../../submission/cached-build.ts';
-import type { ProbedFile } from '../../../submission/probed-file.ts';
+import type { BuildPaths } from '../../../runner/submission/cached-build.ts';
+import type { ProbedFile } from '../../../runner/submission/probed-file.ts';
 import type { GoTarget } from './go-target.ts';
 import type { ModuleFile } from './module-file.ts';
 import type { Toolchain } from './toolchain.ts';

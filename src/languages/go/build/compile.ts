@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { digestOf, findCached, writeCached } from '../../../submission/cache.ts';
-import type { BuildPaths } from '../../../submission/cached-build.ts';
+import { digestOf, findCached, writeCached } from '../../../runner/submission/cache.ts';
+import type { BuildPaths } from '../../../runner/submission/cached-build.ts';
 import { mapSections, Reader, SECTION } from '../wasm/wasm-format.ts';
 import {
   exhaustedMachine,

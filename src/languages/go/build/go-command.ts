@@ -4,7 +4,7 @@ import { closeSync, existsSync, openSync, readFileSync, writeFileSync } from 'no
 import { isAbsolute, join, resolve, sep } from 'node:path';
 import { machineTrouble } from '../../../base/machine-trouble.ts';
 import { watchProcess } from '../../../base/sandbox/process-tree.ts';
-import type { BuildPaths } from '../../../submission/cached-build.ts';
+import type { BuildPaths } from '../../../runner/submission/cached-build.ts';
 import { exhaustedMachine } from './build-error.ts';
 import { callGo } from './call-go.ts';
 import type { Build } from './compile-request.ts';

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { shownText } from '../../../base/shown-text.ts';
-import { type SourcePlace, type StackMap, showPlace } from '../../../submission/stack-map.ts';
+import { type SourcePlace, type StackMap, showPlace } from '../../../runner/submission/stack-map.ts';
 import { ownName } from './overlay.ts';
 
 const PLACE = /^(.*\()([^()]+\.go):(\d+)(\).*)$/;

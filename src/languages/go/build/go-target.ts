@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { realPath } from '../../../base/paths.ts';
 import type { Course } from '../../../labs/courses/course.ts';
-import { entryCalled, LAB_ENTRIES } from '../../../submission/lab-entries.ts';
+import { entryCalled, LAB_ENTRIES } from '../../../runner/submission/lab-entries.ts';
 import type { HandoutPackage } from '../../../testkit/lab-test/lab-entry.ts';
 import { partOf } from '../../../testkit/lab-test/lab-test.ts';
 import type { MachineName } from '../../../testkit/lab-test/original.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { isOutside } from '../../../base/paths.ts';
-import { readSource } from '../../../submission/glomers/find-programs.ts';
+import { readSource } from '../../../runner/submission/glomers/find-programs.ts';
 import type { ListedPackage } from './go-test/go-list.ts';
 
 /** Lines that report no error of their own. */

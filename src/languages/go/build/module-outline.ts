@@ -2,8 +2,8 @@
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, delimiter, join } from 'node:path';
-import { digestOf } from '../../../submission/cache.ts';
-import { folderTree, stampOfAll } from '../../../submission/folder-tree.ts';
+import { digestOf } from '../../../runner/submission/cache.ts';
+import { folderTree, stampOfAll } from '../../../runner/submission/folder-tree.ts';
 import { COMPILED } from './source-files.ts';
 import type { Toolchain } from './toolchain.ts';
 

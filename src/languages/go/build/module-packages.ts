@@ -2,8 +2,14 @@ import { copyFileSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from 
 import { basename, join } from 'node:path';
 import { LabsError } from '../../../base/errors.ts';
 import type { Sandbox } from '../../../base/sandbox/sandbox.ts';
-import { addToCachedFolder, digestOf, findCached, openCachedFolder, writeCached } from '../../../submission/cache.ts';
-import { GROUPS, markUsed } from '../../../submission/prune-cache.ts';
+import {
+  addToCachedFolder,
+  digestOf,
+  findCached,
+  openCachedFolder,
+  writeCached,
+} from '../../../runner/submission/cache.ts';
+import { GROUPS, markUsed } from '../../../runner/submission/prune-cache.ts';
 import { moduleName } from '../glomers/go-module.ts';
 import { compileInSandbox, LIMITS } from './compile-in-sandbox.ts';
 import type { CompileRequest } from './compile-request.ts';

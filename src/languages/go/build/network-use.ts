@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { readSource } from '../../../submission/glomers/find-programs.ts';
+import { readSource } from '../../../runner/submission/glomers/find-programs.ts';
 import { folderOf, type GoTarget, isTestTarget } from './go-target.ts';
 import { foldersImportedBy, type Import, importsOf, sourcesFrom, statOf, TOKENS } from './imported-sources.ts';
 import { goFiles } from './source-files.ts';

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, lstatSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { type ErrorPlace, LabsError } from '../../../base/errors.ts';
-import { type ProbedFile, withProbes } from '../../../submission/probed-file.ts';
+import { type ProbedFile, withProbes } from '../../../runner/submission/probed-file.ts';
 import { patchedLibrary, withPatches } from '../patches/patched-library.ts';
 import { closedModules } from './common-modules.ts';
 import type { Build } from './compile-request.ts';

@@ -6,7 +6,7 @@ import type { Sandbox } from '../../../base/sandbox/sandbox.ts';
 import type { BootConfig, NodeEvent } from '../../../harness/nodes/protocol.ts';
 import { JobFiles } from '../../../harness/storage/job-files.ts';
 import { World } from '../../../harness/world.ts';
-import { findCached, writeCached } from '../../../submission/cache.ts';
+import { findCached, writeCached } from '../../../runner/submission/cache.ts';
 import { GoHost } from '../wasm/go-host.ts';
 import { buildDigest, buildModule } from './build-module.ts';
 import type { GoTarget } from './go-target.ts';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { known } from '../../../base/assert.ts';
 import { uniqueBy } from '../../../base/group-by.ts';
-import { entryCalled } from '../../../submission/lab-entries.ts';
+import { entryCalled } from '../../../runner/submission/lab-entries.ts';
 import {
   folderOf,
   type GoTarget,

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { isLabsError } from '../../../base/errors.ts';
-import { addToCachedFolder, copyCachedFolder, digestOf, openCachedFolder } from '../../../submission/cache.ts';
-import { GROUPS } from '../../../submission/prune-cache.ts';
+import { addToCachedFolder, copyCachedFolder, digestOf, openCachedFolder } from '../../../runner/submission/cache.ts';
+import { GROUPS } from '../../../runner/submission/prune-cache.ts';
 import { patchedLibrary, withPatches } from '../patches/patched-library.ts';
 import type { TestTarget } from './go-target.ts';
 import { SYSTEMS } from './go-test/go-list.ts';

@@ -6,8 +6,8 @@ import { pathToFileURL } from 'node:url';
 import { LabsError } from '../../../base/errors.ts';
 import { realPath } from '../../../base/paths.ts';
 import { printNotes } from '../../../base/print-notes.ts';
-import { cacheFolder, spareFolder, writableFolder } from '../../../submission/cache.ts';
-import { markUsed } from '../../../submission/prune-cache.ts';
+import { cacheFolder, spareFolder, writableFolder } from '../../../runner/submission/cache.ts';
+import { markUsed } from '../../../runner/submission/prune-cache.ts';
 
 /** The oldest Go that the patches of the library fit. The modules that labs writes for itself name it, too. */
 export const OLDEST_GO = '1.27';

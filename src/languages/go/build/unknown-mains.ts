@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
-import { readSource } from '../../../submission/glomers/find-programs.ts';
+import { readSource } from '../../../runner/submission/glomers/find-programs.ts';
 
 /** Until 2020, the coordinator was the master. */
 const MAINS = ['mrcoordinator.go', 'mrmaster.go', 'mrworker.go'];

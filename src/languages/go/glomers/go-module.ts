@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { isOutside } from '../../../base/paths.ts';
-import { GO_MAIN, readSource } from '../../../submission/glomers/find-programs.ts';
+import { GO_MAIN, readSource } from '../../../runner/submission/glomers/find-programs.ts';
 import type { StandaloneTarget } from '../build/go-target.ts';
 
 /**

@@ -1,9 +1,14 @@
 import { known } from '../../../base/assert.ts';
 import { groupsOf } from '../../../base/group-by.ts';
+import { judgeResult } from '../../../runner/verdict/judge-results.ts';
+import { refereeRuns, type TestRuns } from '../../../runner/verdict/referee.ts';
+import {
+  type FinishedRun,
+  isHeldOriginal,
+  type PlannedRun,
+  type RunResult,
+} from '../../../runner/verdict/run-result.ts';
 import type { Original } from '../../../testkit/lab-test/original.ts';
-import { judgeResult } from '../../../verdict/judge-results.ts';
-import { refereeRuns, type TestRuns } from '../../../verdict/referee.ts';
-import { type FinishedRun, isHeldOriginal, type PlannedRun, type RunResult } from '../../../verdict/run-result.ts';
 import { packageOf, ungradedBeside } from './companions.ts';
 import { USUAL_BUDGET_MS } from './package-budget.ts';
 

@@ -1,14 +1,14 @@
 import { HarnessBug } from '../../../base/assert.ts';
 import { MachineTrouble } from '../../../base/machine-trouble.ts';
 import type { Sandbox } from '../../../base/sandbox/sandbox.ts';
-import type { WorkerSource } from '../../../execution/idle-workers.ts';
+import type { WorkerSource } from '../../../runner/execution/idle-workers.ts';
 import {
   type Exchange,
   WORKERS_MAX,
   type Worker,
   type WorkerDeath,
   WorkerProcess,
-} from '../../../execution/worker-process.ts';
+} from '../../../runner/execution/worker-process.ts';
 import { NativeRunner } from '../native/native-runner.ts';
 import type { Print, TestReport } from '../wasm/machine/test-reports.ts';
 import { type BinaryEnd, type BinaryTask, type FromGoWorker, killed, type ToGoWorker } from './messages.ts';

@@ -1,9 +1,9 @@
 /** A worker process for trusted code. It runs one test binary after the other. */
 
 import { Worker } from 'node:worker_threads';
-import { PROGRESS, PROGRESS_WORDS } from '../../../execution/messages.ts';
-import { reportTrouble } from '../../../execution/worker-process.ts';
-import { readCached } from '../../../submission/cache.ts';
+import { PROGRESS, PROGRESS_WORDS } from '../../../runner/execution/messages.ts';
+import { reportTrouble } from '../../../runner/execution/worker-process.ts';
+import { readCached } from '../../../runner/submission/cache.ts';
 import { readMachineFile } from '../build/go-test/machine-files.ts';
 import { type FromGoWorker, type GoOn, STEP_CPU_MS, type ToGoWorker } from './messages.ts';
 import { runBinary } from './run-binary.ts';

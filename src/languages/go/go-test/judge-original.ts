@@ -1,7 +1,10 @@
 import type { LabsError } from '../../../base/errors.ts';
 import { shownLine, shownText } from '../../../base/shown-text.ts';
 import { BLIND, type DataRace } from '../../../harness/nodes/data-race.ts';
-import { digestOf } from '../../../submission/cache.ts';
+import { digestOf } from '../../../runner/submission/cache.ts';
+import { isSubmissionError } from '../../../runner/verdict/build-errors.ts';
+import { IDLE_MACHINE } from '../../../runner/verdict/plain-runs.ts';
+import { ruled } from '../../../runner/verdict/ruling.ts';
 import { courseTestPasses, itBuilds, noDataRace } from '../../../testkit/contract/all-labs.ts';
 import { describeAccess } from '../../../testkit/lab-test/data-races.ts';
 import type { RulingName } from '../../../testkit/lab-test/during-run.ts';
@@ -15,9 +18,6 @@ import { blamedFirst, raceAdvice } from '../../../testkit/lab-test/race-advice.t
 import { remark } from '../../../testkit/lab-test/remarks.ts';
 import { PANIC_TITLE, type RunFailure, type RunStatus } from '../../../testkit/lab-test/test-run.ts';
 import { waitingGoroutines } from '../../../testkit/lab-test/waiting-goroutines.ts';
-import { isSubmissionError } from '../../../verdict/build-errors.ts';
-import { IDLE_MACHINE } from '../../../verdict/plain-runs.ts';
-import { ruled } from '../../../verdict/ruling.ts';
 import { type Complaint, framesOf, type Print } from '../wasm/machine/test-reports.ts';
 import { headlineOf } from './headline-of.ts';
 import { type BinaryEnd, CAPACITY, STEP_CPU_MS } from './messages.ts';

@@ -1,9 +1,11 @@
 import { known } from '../../../base/assert.ts';
 import { shownText } from '../../../base/shown-text.ts';
-import { describeBlame } from '../../../execution/holds/describe-blame.ts';
-import { logWriter } from '../../../execution/log-file.ts';
-import type { ResultMessage, RunMessage } from '../../../execution/messages.ts';
-import type { LoadedSubmission } from '../../../submission/loaded-submission.ts';
+import { describeBlame } from '../../../runner/execution/holds/describe-blame.ts';
+import { logWriter } from '../../../runner/execution/log-file.ts';
+import type { ResultMessage, RunMessage } from '../../../runner/execution/messages.ts';
+import type { LoadedSubmission } from '../../../runner/submission/loaded-submission.ts';
+import { ruled } from '../../../runner/verdict/ruling.ts';
+import { EMPTY_RUN } from '../../../runner/verdict/run-result.ts';
 import { SIMULATED_CALLS } from '../../../testkit/lab-test/lacking-calls.ts';
 import { otherDigest } from '../../../testkit/lab-test/observed-run/determinism.ts';
 import { LOG_DATE } from '../../../testkit/lab-test/observed-run/log-entry.ts';
@@ -11,8 +13,6 @@ import type { Aspect } from '../../../testkit/lab-test/observed-run/observed-run
 import type { Original } from '../../../testkit/lab-test/original.ts';
 import type { TestRun } from '../../../testkit/lab-test/test-run.ts';
 import { withRemark } from '../../../testkit/lab-test/worded.ts';
-import { ruled } from '../../../verdict/ruling.ts';
-import { EMPTY_RUN } from '../../../verdict/run-result.ts';
 import { heldFiles } from '../handout/held-files.ts';
 import { blameNatively, type NativeReplay } from '../native/blame-natively.ts';
 import { drawnHolds } from '../native/hold-plan.ts';

@@ -1,5 +1,5 @@
+import { BUDGET_MS_MIN } from '../../../runner/verdict/plain-runs.ts';
 import type { Companions } from '../../../testkit/lab-test/original.ts';
-import { BUDGET_MS_MIN } from '../../../verdict/plain-runs.ts';
 
 /** The referee's budget for a package, unless the staff's solution has shown what the tests need. */
 export const USUAL_BUDGET_MS = 120_000;

@@ -1,8 +1,8 @@
 import { relative } from 'node:path';
 import { realPath } from '../../../base/paths.ts';
 import { HANDOUT_COURSE } from '../../../labs/courses/course.ts';
-import { type LabBundle, LoadedSubmission } from '../../../submission/loaded-submission.ts';
-import type { LoadOptions, Places, Submission, SubmissionKind } from '../../../submission/submission.ts';
+import { type LabBundle, LoadedSubmission } from '../../../runner/submission/loaded-submission.ts';
+import type { LoadOptions, Places, Submission, SubmissionKind } from '../../../runner/submission/submission.ts';
 import type { LabEntry } from '../../../testkit/lab-test/lab-entry.ts';
 import { GO_WORDING } from '../build/advise.ts';
 import { GO } from '../build/go-submission.ts';

@@ -5,9 +5,9 @@ import { filesBelow } from '../../../base/files-below.ts';
 import { matchesGlobs } from '../../../base/globs.ts';
 import { realPath, shownPath } from '../../../base/paths.ts';
 import { temporaryFolder } from '../../../base/temporary-folder.ts';
-import { digestOf } from '../../../submission/cache.ts';
-import { privateFolderOf } from '../../../submission/private-folder.ts';
-import type { Places } from '../../../submission/submission.ts';
+import { digestOf } from '../../../runner/submission/cache.ts';
+import { privateFolderOf } from '../../../runner/submission/private-folder.ts';
+import type { Places } from '../../../runner/submission/submission.ts';
 import { CARRIED_MODULES } from '../build/staff-modules.ts';
 import { placeholdersBelow } from './empty-folders.ts';
 

@@ -1,9 +1,9 @@
 import { join, relative, sep } from 'node:path';
 import { known } from '../../../base/assert.ts';
 import { LabsError } from '../../../base/errors.ts';
-import { errorAtHome, stacksAtHome } from '../../../submission/home-paths.ts';
-import type { LabBundle } from '../../../submission/loaded-submission.ts';
-import type { LoadOptions } from '../../../submission/submission.ts';
+import { errorAtHome, stacksAtHome } from '../../../runner/submission/home-paths.ts';
+import type { LabBundle } from '../../../runner/submission/loaded-submission.ts';
+import type { LoadOptions } from '../../../runner/submission/submission.ts';
 import type { LabEntry } from '../../../testkit/lab-test/lab-entry.ts';
 import { chooseMachine } from '../build/go-test/machines.ts';
 import { Originals, type OriginalsRequest } from '../build/go-test/originals.ts';

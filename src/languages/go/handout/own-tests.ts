@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { groupsOf } from '../../../base/group-by.ts';
-import type { LoadedConfig } from '../../../config/load-config.ts';
-import { requiredPoints } from '../../../config/resolve-config.ts';
 import { type Course, originalCourse, withPolicy } from '../../../labs/courses/course.ts';
+import type { LoadedConfig } from '../../../runner/config/load-config.ts';
+import { requiredPoints } from '../../../runner/config/resolve-config.ts';
 import { isPortOf, type LabTest, type OriginalTest, partOf, repeatsTest } from '../../../testkit/lab-test/lab-test.ts';
 import type { MachineName, Original } from '../../../testkit/lab-test/original.ts';
 import { policyOf } from '../../../testkit/lab-test/policy.ts';

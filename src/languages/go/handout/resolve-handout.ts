@@ -3,9 +3,14 @@ import { LabsError } from '../../../base/errors.ts';
 import { uniqueBy } from '../../../base/group-by.ts';
 import { shownPath } from '../../../base/paths.ts';
 import { suggest } from '../../../base/suggest.ts';
-import { listProblems, type Problem, type ResolvedConfig, requiredPoints } from '../../../config/resolve-config.ts';
-import type { Config } from '../../../config/schema.ts';
 import { type Course, originalCourse } from '../../../labs/courses/course.ts';
+import {
+  listProblems,
+  type Problem,
+  type ResolvedConfig,
+  requiredPoints,
+} from '../../../runner/config/resolve-config.ts';
+import type { Config } from '../../../runner/config/schema.ts';
 import { partOf } from '../../../testkit/lab-test/lab-test.ts';
 import { functionOf, type Original } from '../../../testkit/lab-test/original.ts';
 import type { TestBuild } from './compiled-files.ts';

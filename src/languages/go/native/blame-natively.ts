@@ -1,4 +1,4 @@
-import { type Blame, blameHold, lasting } from '../../../execution/holds/blame-hold.ts';
+import { type Blame, blameHold, lasting } from '../../../runner/execution/holds/blame-hold.ts';
 import { isCutOff } from '../go-test/judge-original.ts';
 import type { BinaryEnd, BinaryRun } from '../go-test/messages.ts';
 import type { HoldPlan, NativeHold } from './hold-plan.ts';

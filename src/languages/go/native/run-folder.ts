@@ -20,7 +20,7 @@ import { realPath } from '../../../base/paths.ts';
 import type { RunUser } from '../../../base/sandbox/run-user.ts';
 import type { Mount, Sandbox } from '../../../base/sandbox/sandbox.ts';
 import { temporaryFolder } from '../../../base/temporary-folder.ts';
-import { readCached } from '../../../submission/cache.ts';
+import { readCached } from '../../../runner/submission/cache.ts';
 import { isData, type ShownModule } from '../build/go-test/machine-files.ts';
 import { NATIVE_ROOT } from '../build/native/native-build.ts';
 import { findToolchain, folderForPrograms } from '../build/toolchain.ts';

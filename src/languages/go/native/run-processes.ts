@@ -19,7 +19,7 @@ import {
   SYSTEM_PROGRAMS,
   signalBehind,
 } from '../../../base/sandbox/sandbox.ts';
-import { notStarted } from '../../../execution/machine-errors.ts';
+import { notStarted } from '../../../runner/execution/machine-errors.ts';
 import { TESTER_SETTINGS } from '../build/go-test/test-arguments.ts';
 import { NATIVE_ROOT } from '../build/native/native-build.ts';
 import { type BinaryEnd, type BinaryRun, type BinaryTask, CAPACITY } from '../go-test/messages.ts';

@@ -3,7 +3,7 @@ import type { Location, Message, PartialMessage } from 'esbuild';
 import { type ErrorPlace, LabsError } from '../../../base/errors.ts';
 import { firstNames } from '../../../base/first-names.ts';
 import { shownLine } from '../../../base/shown-text.ts';
-import { showPlace } from '../../../submission/stack-map.ts';
+import { showPlace } from '../../../runner/submission/stack-map.ts';
 import { absentMember, nodeModuleCalled } from './node-imports.ts';
 
 /** Advice on esbuild's own errors, by their message ids. */

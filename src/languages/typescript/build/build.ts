@@ -1,8 +1,8 @@
 import { dirname, join } from 'node:path';
-import { CONFIG_NAME } from '../../../config/config-name.ts';
-import type { ProbedFile } from '../../../submission/probed-file.ts';
-import type { SourcePatch } from '../../../submission/source-patch.ts';
-import type { Grading } from '../../../submission/submission.ts';
+import { CONFIG_NAME } from '../../../runner/config/config-name.ts';
+import type { ProbedFile } from '../../../runner/submission/probed-file.ts';
+import type { SourcePatch } from '../../../runner/submission/source-patch.ts';
+import type { Grading } from '../../../runner/submission/submission.ts';
 import type { LabEntry } from '../../../testkit/lab-test/lab-entry.ts';
 import { type BuiltBundle, bundleSubmission } from './bundle.ts';
 import type { ModuleReplacement } from './bundle-request.ts';

@@ -1,6 +1,6 @@
-import type { ProbedFile } from '../../../submission/probed-file.ts';
-import type { SourcePatch } from '../../../submission/source-patch.ts';
-import type { Grading } from '../../../submission/submission.ts';
+import type { ProbedFile } from '../../../runner/submission/probed-file.ts';
+import type { SourcePatch } from '../../../runner/submission/source-patch.ts';
+import type { Grading } from '../../../runner/submission/submission.ts';
 import type { LabEntry } from '../../../testkit/lab-test/lab-entry.ts';
 
 /** A lab's module of a submission to bundle, and the replacements for parts of it. */

@@ -1,6 +1,6 @@
 import { SourceMap, type SourceMapPayload } from 'node:module';
 import { shownText } from '../../../base/shown-text.ts';
-import { type SourcePlace, type StackMap, showPlace } from '../../../submission/stack-map.ts';
+import { type SourcePlace, type StackMap, showPlace } from '../../../runner/submission/stack-map.ts';
 
 /** The file name of every bundle in stack traces. */
 export const BUNDLE_NAME = 'labs-bundle.js';

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { basename, relative, sep } from 'node:path';
 import { firstNames } from '../../../base/first-names.ts';
-import { folderTree } from '../../../submission/folder-tree.ts';
-import { orNothing } from '../../../submission/or-nothing.ts';
+import { folderTree } from '../../../runner/submission/folder-tree.ts';
+import { orNothing } from '../../../runner/submission/or-nothing.ts';
 
 const TOLD_MAX = 3;
 

@@ -4,12 +4,12 @@ import { dirname, join, resolve, sep } from 'node:path';
 import { LabsError } from '../../../base/errors.ts';
 import { packagePath } from '../../../base/package-path.ts';
 import { shownPath } from '../../../base/paths.ts';
-import { fileAt } from '../../../submission/file-at.ts';
-import { folderTree } from '../../../submission/folder-tree.ts';
-import { chooseProgram } from '../../../submission/glomers/choose-program.ts';
-import { findPrograms } from '../../../submission/glomers/find-programs.ts';
-import { LAB_ENTRIES } from '../../../submission/lab-entries.ts';
-import { orNothing } from '../../../submission/or-nothing.ts';
+import { fileAt } from '../../../runner/submission/file-at.ts';
+import { folderTree } from '../../../runner/submission/folder-tree.ts';
+import { chooseProgram } from '../../../runner/submission/glomers/choose-program.ts';
+import { findPrograms } from '../../../runner/submission/glomers/find-programs.ts';
+import { LAB_ENTRIES } from '../../../runner/submission/lab-entries.ts';
+import { orNothing } from '../../../runner/submission/or-nothing.ts';
 import type { LabEntry } from '../../../testkit/lab-test/lab-entry.ts';
 
 const STUB_BYTES_MAX = 100_000;

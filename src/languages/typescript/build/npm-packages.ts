@@ -3,7 +3,7 @@ import { basename, dirname, join, sep } from 'node:path';
 import satisfies from 'semver/functions/satisfies.js';
 import validRange from 'semver/ranges/valid.js';
 import { remembered } from '../../../base/remembered.ts';
-import { folderTree } from '../../../submission/folder-tree.ts';
+import { folderTree } from '../../../runner/submission/folder-tree.ts';
 import { foldersAbove } from './folders-above.ts';
 import { asSettings, readSettings, type Settings } from './read-settings.ts';
 

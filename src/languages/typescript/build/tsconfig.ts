@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { isOutside, shownPath } from '../../../base/paths.ts';
 import { shownText } from '../../../base/shown-text.ts';
-import type { Grading } from '../../../submission/submission.ts';
+import type { Grading } from '../../../runner/submission/submission.ts';
 import { foldersAbove } from './folders-above.ts';
 import { isInPackage, type PackageLookup, packageOf } from './npm-packages.ts';
 import { asSettings, readSettings, type Settings } from './read-settings.ts';

@@ -6,12 +6,19 @@ import { packagePath } from '../../../base/package-path.ts';
 import { ProgramFailed } from '../../../base/sandbox/run-program.ts';
 import type { Mount, Sandbox } from '../../../base/sandbox/sandbox.ts';
 import { askScript } from '../../../base/sandbox/sandboxed-script.ts';
-import { cachedBuild } from '../../../submission/cached-build.ts';
-import { LAB_ENTRIES } from '../../../submission/lab-entries.ts';
-import { requireLanguage } from '../../../submission/languages.ts';
-import { type LabBundle, LoadedSubmission } from '../../../submission/loaded-submission.ts';
-import type { LoadOptions, Places, Sign, Stub, Submission, SubmissionKind } from '../../../submission/submission.ts';
-import { unfinishedBuild } from '../../../submission/unfinished-build.ts';
+import { cachedBuild } from '../../../runner/submission/cached-build.ts';
+import { LAB_ENTRIES } from '../../../runner/submission/lab-entries.ts';
+import { requireLanguage } from '../../../runner/submission/languages.ts';
+import { type LabBundle, LoadedSubmission } from '../../../runner/submission/loaded-submission.ts';
+import type {
+  LoadOptions,
+  Places,
+  Sign,
+  Stub,
+  Submission,
+  SubmissionKind,
+} from '../../../runner/submission/submission.ts';
+import { unfinishedBuild } from '../../../runner/submission/unfinished-build.ts';
 import type { LabEntry } from '../../../testkit/lab-test/lab-entry.ts';
 import { type BuildRequest, buildSubmission } from './build.ts';
 import type { BuiltBundle } from './bundle.ts';

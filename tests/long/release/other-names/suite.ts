@@ -5,7 +5,7 @@ import { packagePath } from '../../../../src/base/package-path.ts';
 import { RAFT_ENTRY } from '../../../../src/labs/raft/entry.ts';
 import { definedTest } from '../../../../src/labs/registry.ts';
 import type { Bundle } from '../../../../src/languages/typescript/vm-host.ts';
-import type { LoadOptions } from '../../../../src/submission/submission.ts';
+import type { LoadOptions } from '../../../../src/runner/submission/submission.ts';
 import type { LabTest } from '../../../../src/testkit/lab-test/lab-test.ts';
 import type { Shard } from '../../../shard.ts';
 import { DISGUISES, disguised } from '../../selfcheck/disguise.ts';

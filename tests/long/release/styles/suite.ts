@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { STYLE_BUGS } from '../../../../reference/styles/bugs/index.ts';
 import { RAFT_STYLES } from '../../../../reference/styles/bugs/style-bug.ts';
 import { remembered } from '../../../../src/base/remembered.ts';
-import { writePatched } from '../../../../src/submission/source-patch.ts';
+import { writePatched } from '../../../../src/runner/submission/source-patch.ts';
 import { labs } from '../../../cli/in-process.ts';
 import { folderWith } from '../../../cli/labs.ts';
 import { hasGo } from '../../../go/has-go.ts';

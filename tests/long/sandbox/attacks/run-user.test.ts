@@ -4,7 +4,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { processesWith } from '../../../../bench/process-tree.mjs';
 import { packagePath } from '../../../../src/base/package-path.ts';
 import { whyNoNativeMachine } from '../../../../src/languages/go/build/go-test/machines.ts';
-import { cacheFolder } from '../../../../src/submission/cache.ts';
+import { cacheFolder } from '../../../../src/runner/submission/cache.ts';
 import { folderWith, labs } from '../../../cli/labs.ts';
 import { hasGo } from '../../../go/has-go.ts';
 import { exportNative, IS_ROOT, runAutograder, withoutBubblewrap } from '../../../gradescope-container.ts';

@@ -4,7 +4,7 @@ import { packagePath } from '../../../../src/base/package-path.ts';
 import { testsOf } from '../../../../src/labs/courses/course.ts';
 import { findCourse } from '../../../../src/labs/courses/registry.ts';
 import { RAFT_ENTRY } from '../../../../src/labs/raft/entry.ts';
-import { writePatched } from '../../../../src/submission/source-patch.ts';
+import { writePatched } from '../../../../src/runner/submission/source-patch.ts';
 import { type LabTest, partOf } from '../../../../src/testkit/lab-test/lab-test.ts';
 import type { Finding } from '../../../../src/testkit/lab-test/test-run.ts';
 import { folderWith } from '../../../cli/labs.ts';

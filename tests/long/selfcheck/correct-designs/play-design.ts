@@ -1,15 +1,15 @@
 import { known } from '../../../../src/base/assert.ts';
 import { findRun } from '../../../../src/cli/find-run.ts';
-import { TestRunner } from '../../../../src/execution/test-runner.ts';
 import { explainRun, type Sources } from '../../../../src/failures/explain/explain-run.ts';
 import { accusationsIn } from '../../../../src/failures/obligations/accusations.ts';
 import { runContext } from '../../../../src/plan/plan.ts';
 import { openWorkspace } from '../../../../src/plan/workspace.ts';
 import { makeDocument, type ReportDocument } from '../../../../src/report/document.ts';
 import { loadCode } from '../../../../src/round/load-code.ts';
+import { TestRunner } from '../../../../src/runner/execution/test-runner.ts';
+import type { FinishedRun, RunResult } from '../../../../src/runner/verdict/run-result.ts';
+import { judgeRun } from '../../../../src/runner/verdict/run-rulings.ts';
 import type { RunRecord } from '../../../../src/testkit/lab-test/observed-run/run-record.ts';
-import type { FinishedRun, RunResult } from '../../../../src/verdict/run-result.ts';
-import { judgeRun } from '../../../../src/verdict/run-rulings.ts';
 import type { Design, Play } from './designs.ts';
 
 export interface Played extends Play, FinishedRun {

@@ -2,7 +2,7 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { sumPoints } from '../../../../src/verdict/points.ts';
+import { sumPoints } from '../../../../src/runner/verdict/points.ts';
 import { hasGo } from '../../../go/has-go.ts';
 import { testOnlyPorts } from '../../../go/only-ports.ts';
 import { digestsFileOf } from '../../../references.ts';

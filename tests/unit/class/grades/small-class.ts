@@ -7,8 +7,8 @@ import type { GradeSpec } from '../../../../src/class/record/grade-spec.ts';
 import type { ClassEntry, UnitRecord, UnitRun } from '../../../../src/class/record/journal-record.ts';
 import { type Unit, unitsOf } from '../../../../src/class/record/units.ts';
 import { makeSpec } from '../../../../src/class/run/make-spec.ts';
-import { loadConfig } from '../../../../src/config/load-config.ts';
-import { EMPTY_RUN } from '../../../../src/verdict/run-result.ts';
+import { loadConfig } from '../../../../src/runner/config/load-config.ts';
+import { EMPTY_RUN } from '../../../../src/runner/verdict/run-result.ts';
 
 const config = loadConfig(packagePath(), { course: '2022' });
 

@@ -3,7 +3,7 @@ import { packagePath } from '../../../../src/base/package-path.ts';
 import { Pseudonyms } from '../../../../src/class/people/pseudonyms.ts';
 import { CourseSecret } from '../../../../src/class/record/course-secret.ts';
 import { makeSpec } from '../../../../src/class/run/make-spec.ts';
-import { loadConfig } from '../../../../src/config/load-config.ts';
+import { loadConfig } from '../../../../src/runner/config/load-config.ts';
 import { classOf, SPEC, type Student } from './small-class.ts';
 
 const passes = () => 'passed' as const;

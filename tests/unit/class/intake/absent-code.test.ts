@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { absentCodeIn } from '../../../../src/class/intake/absent-code.ts';
-import { unbuiltRun } from '../../../../src/execution/unbuilt-run.ts';
-import { reviewItemOf } from '../../../../src/verdict/hand-in.ts';
+import { unbuiltRun } from '../../../../src/runner/execution/unbuilt-run.ts';
+import { reviewItemOf } from '../../../../src/runner/verdict/hand-in.ts';
 import { run } from '../grades/small-class.ts';
 
 const MODULES = Buffer.from('[submodule "x"]\r\n\tpath = lib\r\n\turl = ../lib\r\n');

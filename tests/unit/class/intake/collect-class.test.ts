@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { type CollectOptions, collectClass } from '../../../../src/class/intake/collect-class.ts';
 import { readRoster } from '../../../../src/class/people/roster.ts';
-import { findIsolation } from '../../../../src/execution/isolation.ts';
+import { findIsolation } from '../../../../src/runner/execution/isolation.ts';
 import { type Files, writeFiles as write } from '../../../hand-ins.ts';
 
 const { sandbox } = findIsolation({ limits: { memoryMb: 128, stepCpuMs: 2_000, cpuS: 20 }, isStrict: false }).isolation;

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { type CollectOptions, collectClass } from '../../../../src/class/intake/collect-class.ts';
 import { platformName } from '../../../../src/class/intake/platform-name.ts';
 import { readRoster } from '../../../../src/class/people/roster.ts';
-import { findIsolation } from '../../../../src/execution/isolation.ts';
+import { findIsolation } from '../../../../src/runner/execution/isolation.ts';
 import { folderWith } from '../../../cli/labs.ts';
 import { commit, filesIn, git } from '../../../clones.ts';
 import { type Files, writeFiles } from '../../../hand-ins.ts';

@@ -6,7 +6,7 @@ import { collectClass } from '../../../../src/class/intake/collect-class.ts';
 import type { DroppedUpload } from '../../../../src/class/intake/dropped-uploads.ts';
 import { readRoster } from '../../../../src/class/people/roster.ts';
 import type { ClassEntry } from '../../../../src/class/record/journal-record.ts';
-import { findIsolation } from '../../../../src/execution/isolation.ts';
+import { findIsolation } from '../../../../src/runner/execution/isolation.ts';
 import { folderWith } from '../../../cli/labs.ts';
 
 const { sandbox } = findIsolation({ limits: { memoryMb: 128, stepCpuMs: 2_000, cpuS: 20 }, isStrict: false }).isolation;

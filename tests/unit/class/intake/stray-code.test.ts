@@ -6,11 +6,11 @@ import { readUpload } from '../../../../src/class/intake/read-upload.ts';
 import { stubsIn } from '../../../../src/class/intake/stray-code.ts';
 import { findStudentFiles, layoutOf } from '../../../../src/class/intake/student-files.ts';
 import { storeFiles } from '../../../../src/class/intake/submission-files.ts';
-import { unbuiltRun } from '../../../../src/execution/unbuilt-run.ts';
 import { RAFT_ENTRY } from '../../../../src/labs/raft/entry.ts';
 import { isBegunGoFile } from '../../../../src/languages/go/build/begun-files.ts';
-import { SIGNS } from '../../../../src/submission/find-submission.ts';
-import { reviewItemOf } from '../../../../src/verdict/hand-in.ts';
+import { unbuiltRun } from '../../../../src/runner/execution/unbuilt-run.ts';
+import { SIGNS } from '../../../../src/runner/submission/find-submission.ts';
+import { reviewItemOf } from '../../../../src/runner/verdict/hand-in.ts';
 import { folderWith } from '../../../cli/labs.ts';
 import { type Files, writeFiles } from '../../../hand-ins.ts';
 

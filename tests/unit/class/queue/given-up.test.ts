@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { asResult } from '../../../../src/class/executors/executor.ts';
 import { givenUpRun } from '../../../../src/class/queue/unit-job.ts';
 import { ClassResults } from '../../../../src/class/record/class-results.ts';
-import { VERDICTS } from '../../../../src/verdict/points.ts';
+import { VERDICTS } from '../../../../src/runner/verdict/points.ts';
 
 test('a test that no worker could run is undecided, does not blame the code, and runs again at the next start', () => {
   const unit = { key: 'key', submissionDigest: 'code', testId: '2A/x', seed: 1, isHeldOut: false };

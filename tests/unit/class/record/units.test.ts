@@ -3,8 +3,8 @@ import { packagePath } from '../../../../src/base/package-path.ts';
 import { ClassResults } from '../../../../src/class/record/class-results.ts';
 import { seedsOf, type Unit, unitsOf } from '../../../../src/class/record/units.ts';
 import { makeSpec } from '../../../../src/class/run/make-spec.ts';
-import { loadConfig } from '../../../../src/config/load-config.ts';
 import { OPEN_SEED_MAX } from '../../../../src/harness/simulation/hidden-seed.ts';
+import { loadConfig } from '../../../../src/runner/config/load-config.ts';
 import { recordOf, run, SPEC } from '../grades/small-class.ts';
 
 const TEST = '2A/re-election';

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { HarnessBug } from '../../../../src/base/assert.ts';
 import type { JournalRecord, UnitRecord, UnitRun } from '../../../../src/class/record/journal-record.ts';
 import { Journal, readJournal } from '../../../../src/class/run/journal.ts';
-import { EMPTY_RUN } from '../../../../src/verdict/run-result.ts';
+import { EMPTY_RUN } from '../../../../src/runner/verdict/run-result.ts';
 import { folderWith } from '../../../cli/labs.ts';
 import { checkProperty } from '../../../property.ts';
 

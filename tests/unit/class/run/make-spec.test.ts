@@ -4,7 +4,7 @@ import { findSecret } from '../../../../src/class/record/course-secret.ts';
 import { limitNotes, makeSpec } from '../../../../src/class/run/make-spec.ts';
 import { RunFolder } from '../../../../src/class/run/run-folder.ts';
 import { lowerLimitsNote } from '../../../../src/cli/run-tests/report-notes.ts';
-import { loadConfig } from '../../../../src/config/load-config.ts';
+import { loadConfig } from '../../../../src/runner/config/load-config.ts';
 import { folderWith } from '../../../cli/labs.ts';
 
 it('the runs of a part share its CPU time, and each has enough for a correct submission', () => {

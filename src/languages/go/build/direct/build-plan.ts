@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { known } from '../../../../base/assert.ts';
 import { isOutside } from '../../../../base/paths.ts';
-import { digestOf } from '../../../../submission/cache.ts';
+import { digestOf } from '../../../../runner/submission/cache.ts';
 import type { ListedPackage } from '../go-test/go-list.ts';
 
 /** What the `go` command did in its last build of a binary. */

@@ -1,8 +1,8 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { known } from '../../../../base/assert.ts';
-import { digestOf, LastAnswer } from '../../../../submission/cache.ts';
-import { type BuildPaths, stateOf } from '../../../../submission/cached-build.ts';
+import { digestOf, LastAnswer } from '../../../../runner/submission/cache.ts';
+import { type BuildPaths, stateOf } from '../../../../runner/submission/cached-build.ts';
 import type { Build } from '../compile-request.ts';
 import { isNative, isPlain, needsVet } from '../go-target.ts';
 import type { ListedPackage } from '../go-test/go-list.ts';

@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import { known } from '../../../../base/assert.ts';
 import { remembered } from '../../../../base/remembered.ts';
 import { watchProcess } from '../../../../base/sandbox/process-tree.ts';
-import { digestOf, LastAnswer } from '../../../../submission/cache.ts';
+import { digestOf, LastAnswer } from '../../../../runner/submission/cache.ts';
 import type { TestTarget } from '../go-target.ts';
 import { GOARCH } from '../native/edits.ts';
 import { tracedFiles } from '../native/trace.ts';

@@ -5,7 +5,7 @@ import { LabsError } from '../../../../base/errors.ts';
 import { isOutside, realPath, shownPath } from '../../../../base/paths.ts';
 import { remembered } from '../../../../base/remembered.ts';
 import { shownLine } from '../../../../base/shown-text.ts';
-import { orNothing } from '../../../../submission/or-nothing.ts';
+import { orNothing } from '../../../../runner/submission/or-nothing.ts';
 import { directivesIn, folderWith, localModules, moduleName } from '../../glomers/go-module.ts';
 import { isIn } from '../module-file.ts';
 import { NATIVE_TAGS } from '../native/native-build.ts';

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { EXIT, LabsError } from '../../../../base/errors.ts';
 import { realPath } from '../../../../base/paths.ts';
-import { readSource } from '../../../../submission/glomers/find-programs.ts';
+import { readSource } from '../../../../runner/submission/glomers/find-programs.ts';
 import { directivesIn, folderWith, localModules } from '../../glomers/go-module.ts';
 import { callGo } from '../call-go.ts';
 import { isIn } from '../module-file.ts';

@@ -1,6 +1,6 @@
 import { LabsError } from '../../../../base/errors.ts';
 import { findSandbox } from '../../../../base/sandbox/find-sandbox.ts';
-import type { Config } from '../../../../config/schema.ts';
+import type { Config } from '../../../../runner/config/schema.ts';
 import type { MachineName } from '../../../../testkit/lab-test/original.ts';
 import { hasCCompiler } from '../native/native-build.ts';
 import { probeHost } from '../native/probe-host.ts';

@@ -1,8 +1,8 @@
 import { basename, join, posix, relative, sep } from 'node:path';
 import { EXIT, isLabsError, LabsError } from '../../../../base/errors.ts';
 import { remembered } from '../../../../base/remembered.ts';
-import type { CachedBuild } from '../../../../submission/cached-build.ts';
-import { ownVariables } from '../../../../submission/own-variables.ts';
+import type { CachedBuild } from '../../../../runner/submission/cached-build.ts';
+import { ownVariables } from '../../../../runner/submission/own-variables.ts';
 import type { GoTestTarget } from '../go-target.ts';
 import { loadGo } from '../load-go.ts';
 import { NATIVE_ROOT } from '../native/native-build.ts';

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { isOutside } from '../../../../base/paths.ts';
-import { GO_MAIN } from '../../../../submission/glomers/find-programs.ts';
+import { GO_MAIN } from '../../../../runner/submission/glomers/find-programs.ts';
 import { goFiles } from '../source-files.ts';
 import type { MachineName } from './machines.ts';
 

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { known } from '../../../../base/assert.ts';
 import { LabsError } from '../../../../base/errors.ts';
-import { digestOf, findCached, writeCached } from '../../../../submission/cache.ts';
+import { digestOf, findCached, writeCached } from '../../../../runner/submission/cache.ts';
 import { goSources } from '../go-sources.ts';
 import { SYSTEMS } from '../go-test/go-list.ts';
 import { FEW_THREADS, findToolchain, folderForPrograms, linkerFlags, OLDEST_GO, type Toolchain } from '../toolchain.ts';

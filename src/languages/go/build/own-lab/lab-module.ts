@@ -1,9 +1,9 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { readSource } from '../../../../submission/glomers/find-programs.ts';
-import { type LabBundle, LoadedSubmission } from '../../../../submission/loaded-submission.ts';
-import { orNothing } from '../../../../submission/or-nothing.ts';
-import type { LoadOptions, Stub, Submission, SubmissionKind } from '../../../../submission/submission.ts';
+import { readSource } from '../../../../runner/submission/glomers/find-programs.ts';
+import { type LabBundle, LoadedSubmission } from '../../../../runner/submission/loaded-submission.ts';
+import { orNothing } from '../../../../runner/submission/or-nothing.ts';
+import type { LoadOptions, Stub, Submission, SubmissionKind } from '../../../../runner/submission/submission.ts';
 import type { LabEntry } from '../../../../testkit/lab-test/lab-entry.ts';
 import { localModules } from '../../glomers/go-module.ts';
 import { advise } from '../advise.ts';

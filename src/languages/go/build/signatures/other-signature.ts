@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import { LabsError } from '../../../../base/errors.ts';
 import { shownLine } from '../../../../base/shown-text.ts';
-import { showPlace } from '../../../../submission/stack-map.ts';
+import { showPlace } from '../../../../runner/submission/stack-map.ts';
 import { type Difference, differencesIn, isNamedIn } from './differences.ts';
 import type { CalledPackage } from './tester-calls.ts';
 

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { known } from '../../../../base/assert.ts';
-import { entryCalled } from '../../../../submission/lab-entries.ts';
+import { entryCalled } from '../../../../runner/submission/lab-entries.ts';
 import { folderOf, hasTesterOf2026, type LabTree, labFolders } from '../go-target.ts';
 import { readSignature, type Signature } from './declarations.ts';
 
