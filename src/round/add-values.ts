@@ -8,7 +8,7 @@ import {
   mapFailures,
   replayOf,
 } from '../failures/explain/record-for.ts';
-import type { Replay } from '../prints/replay.ts';
+import type { Replay } from '../failures/prints/replay.ts';
 import type { Cause } from '../report/causes.ts';
 import { TestRunner } from '../runner/execution/test-runner.ts';
 import type { FinishedRun } from '../runner/verdict/run-result.ts';
@@ -70,7 +70,7 @@ async function excerptsWithValues(
   };
   if (explainer instanceof LimitedExplainer) return explainer.excerptsWithValues(subject, play).catch(unlessUnbuilt);
   const examined = await explainer.examined(subject);
-  const { excerptsWithValuesOf } = await import('../prints/with-values.ts');
+  const { excerptsWithValuesOf } = await import('../failures/prints/with-values.ts');
   return examined && excerptsWithValuesOf(subject.failure, examined, { submission: code, play });
 }
 

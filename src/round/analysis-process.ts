@@ -9,7 +9,7 @@ import type { ExplainedCause } from '../failures/explain/explainer.ts';
 import type { HintLevel } from '../failures/explain/hint-for.ts';
 import type { Depth } from '../failures/explain/record-for.ts';
 import type { SourceVersion } from '../failures/own-code/source-files.ts';
-import type { Replay } from '../prints/replay.ts';
+import type { Replay } from '../failures/prints/replay.ts';
 import type { Observed } from '../runner/execution/test-runner.ts';
 import type { StackMap } from '../runner/submission/stack-map.ts';
 import type { RunResult } from '../runner/verdict/run-result.ts';

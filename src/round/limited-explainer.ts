@@ -1,7 +1,7 @@
 import { causeBounds, type ExplainedCause, Explainer, type ExplainerOptions } from '../failures/explain/explainer.ts';
 import { heldKeyOf } from '../failures/explain/kept-explanations.ts';
 import { type Depth, type Failed, type RunToExplain, recordFor } from '../failures/explain/record-for.ts';
-import type { Replay } from '../prints/replay.ts';
+import type { Replay } from '../failures/prints/replay.ts';
 import { storeRecord } from '../runner/execution/record-file.ts';
 import type { Observed, TestRunner } from '../runner/execution/test-runner.ts';
 import type { Bounds } from '../runner/execution/work.ts';

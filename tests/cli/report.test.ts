@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { randomClass } from '../unit/pages/random-class.ts';
+import { randomClass } from '../unit/report/pages/random-class.ts';
 import { labs } from './in-process.ts';
 import { type CliRun, folderWith, stable } from './labs.ts';
 

@@ -4,7 +4,7 @@ import { gunzipSync } from 'node:zlib';
 import { expect } from 'vitest';
 import { known } from '../../src/base/assert.ts';
 import { CodeOfRun } from '../../src/failures/own-code/code-of-run.ts';
-import type { RunPageData } from '../../src/pages/run-page-data.ts';
+import type { RunPageData } from '../../src/report/pages/run-page-data.ts';
 import type { RunRecord } from '../../src/testkit/lab-test/observed-run/run-record.ts';
 import { labs } from '../cli/in-process.ts';
 import { folderWith } from '../cli/labs.ts';

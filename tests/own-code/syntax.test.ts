@@ -1,8 +1,8 @@
 import { transformSync } from 'esbuild';
 import { expect, test } from 'vitest';
+import { ProbePlan } from '../../src/failures/prints/probe-plan.ts';
 import { ReadingProbes } from '../../src/languages/typescript/prelude/reading-probes.ts';
 import { watchedBundle, withoutProbes } from '../../src/languages/typescript/variables/watched-bundle.ts';
-import { ProbePlan } from '../../src/prints/probe-plan.ts';
 import { unknownStatements } from './unknown-statements.ts';
 
 test.each([

@@ -5,7 +5,7 @@ import { remembered } from '../../base/remembered.ts';
 import { explainRun, type FullExplanation } from '../../failures/explain/explain-run.ts';
 import { rootCauseOf } from '../../failures/explain/root-cause-of.ts';
 import { SourceFiles } from '../../failures/own-code/source-files.ts';
-import type { Replay } from '../../prints/replay.ts';
+import type { Replay } from '../../failures/prints/replay.ts';
 import { addedEntries } from '../../report/log/run-log.ts';
 import type { Analyses, AnalysisReply } from '../../round/analysis-process.ts';
 import { loadRecord } from '../../runner/execution/record-file.ts';
@@ -43,7 +43,7 @@ const ANALYSERS: { [Kind in keyof Analyses]: Analyser<Kind> } = {
       const record = probed?.observations.record;
       return { run: probed?.run ?? run, observations: record ? { record: await loadRecord(record) } : {} };
     };
-    const { excerptsWithValuesOf } = await import('../../prints/with-values.ts');
+    const { excerptsWithValuesOf } = await import('../../failures/prints/with-values.ts');
     answer.excerpts = await excerptsWithValuesOf(failure, { full, run }, { submission: { ...sources, inputs }, play });
     return answer;
   },
@@ -54,7 +54,7 @@ const ANALYSERS: { [Kind in keyof Analyses]: Analyser<Kind> } = {
   },
 
   async page({ record, sources, ...shown }) {
-    const { renderRunPage } = await import('../../pages/render-run-page.ts');
+    const { renderRunPage } = await import('../../report/pages/render-run-page.ts');
     const whole = await loadRecord(record);
     return renderRunPage({ ...shown, record: whole, submission: sources, map: parentsMap() });
   },

@@ -1,10 +1,10 @@
 import { groupBy, groupsOf } from '../../base/group-by.ts';
 import { showNumber } from '../../base/show-number.ts';
 import { shownLine, shownText } from '../../base/shown-text.ts';
-import { foldedList, html, type Markup, withCode, withCommas } from '../../pages/markup.ts';
-import { renderPage } from '../../pages/render-page.ts';
 import { brokenRule } from '../../report/losses.ts';
 import { machineNote } from '../../report/machine-note.ts';
+import { foldedList, html, type Markup, withCode, withCommas } from '../../report/pages/markup.ts';
+import { renderPage } from '../../report/pages/render-page.ts';
 import { sumPoints } from '../../runner/verdict/points.ts';
 import { adjustmentLines, changeText, isReviewed, lossesOf } from '../grades/adjusted-points.ts';
 import { bonusOf } from '../grades/bonus.ts';

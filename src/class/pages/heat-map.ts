@@ -1,8 +1,8 @@
 import { groupBy } from '../../base/group-by.ts';
 import { shownLine } from '../../base/shown-text.ts';
-import type { CellCode, HeatMapData, HeatMapRow } from '../../pages/heat-map-data.ts';
 import type { TestReport } from '../../report/document.ts';
 import { scoreText } from '../../report/mark.ts';
+import type { CellCode, HeatMapData, HeatMapRow } from '../../report/pages/heat-map-data.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import { adjustmentLines, unadjustedTests } from '../grades/adjusted-points.ts';
 import { bonusOf } from '../grades/bonus.ts';

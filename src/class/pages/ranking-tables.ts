@@ -1,7 +1,7 @@
 import { showNumber } from '../../base/show-number.ts';
 import { shownLine } from '../../base/shown-text.ts';
-import { html, type Markup } from '../../pages/markup.ts';
 import { showMeasure } from '../../report/measures.ts';
+import { html, type Markup } from '../../report/pages/markup.ts';
 import type { ClassDocument } from '../grades/class-document.ts';
 import { rankingsOf } from '../grades/rankings.ts';
 

@@ -1,5 +1,5 @@
 import { showNumber } from '../../base/show-number.ts';
-import { html, type Markup } from '../../pages/markup.ts';
+import { html, type Markup } from '../../report/pages/markup.ts';
 import type { ScoringRule } from '../../runner/verdict/points.ts';
 import { type RunIdentity, runsIn, type SubmissionGrade } from '../grades/class-document.ts';
 

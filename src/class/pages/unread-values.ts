@@ -1,6 +1,6 @@
 import { groupsOf, uniqueBy } from '../../base/group-by.ts';
 import { shownLine } from '../../base/shown-text.ts';
-import { foldedList, html, type Markup } from '../../pages/markup.ts';
+import { foldedList, html, type Markup } from '../../report/pages/markup.ts';
 import { showScenarioLine } from '../../testkit/lab-test/user-scenario.ts';
 import type { ClassDocument } from '../grades/class-document.ts';
 

@@ -11,7 +11,7 @@ import {
 } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
-import { GENERATOR } from '../../pages/render-page.ts';
+import { GENERATOR } from '../../report/pages/render-page.ts';
 
 /**
  * Makes `folder` hold the pages and nothing else. An older report is replaced. The pages are written beside the folder

@@ -1,7 +1,7 @@
 import { showNumber } from '../../base/show-number.ts';
-import { html, type Markup } from '../../pages/markup.ts';
-import { renderPage } from '../../pages/render-page.ts';
 import { markOfScore, scoreText, shortMark } from '../../report/mark.ts';
+import { html, type Markup } from '../../report/pages/markup.ts';
+import { renderPage } from '../../report/pages/render-page.ts';
 import { pageNames } from '../pages/page-names.ts';
 import { shownPerson } from '../people/keys.ts';
 import type { TermDocument, TermMark, TermRow } from './term-document.ts';

@@ -1,9 +1,9 @@
 import chalk from 'chalk';
 import { showNumber } from '../../base/show-number.ts';
 import { explainRun } from '../../failures/explain/explain-run.ts';
-import { printsOfLocal } from '../../prints/prints-of-local.ts';
-import { badPrint, parsePrint } from '../../prints/probe-plan.ts';
-import { withPrints } from '../../prints/with-prints.ts';
+import { printsOfLocal } from '../../failures/prints/prints-of-local.ts';
+import { badPrint, parsePrint } from '../../failures/prints/probe-plan.ts';
+import { withPrints } from '../../failures/prints/with-prints.ts';
 import { viewed } from '../../report/log/log-view.ts';
 import { runLog } from '../../report/log/run-log.ts';
 import { ADDED_LEVEL, type LogEntry } from '../../testkit/lab-test/observed-run/log-entry.ts';

@@ -7,7 +7,7 @@ import { fieldsOf } from '../../failures/own-code/variable.ts';
 import { describeStep } from '../../failures/record/describe-step.ts';
 import type { Line } from '../../failures/slice/suspect.ts';
 import { showPath } from '../../harness/nodes/variables/value.ts';
-import { ValueWords } from '../../questions/writes.ts';
+import { ValueWords } from '../../report/questions/writes.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { windowColumns } from '../window-columns.ts';

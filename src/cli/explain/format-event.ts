@@ -4,7 +4,7 @@ import type { CodeOfRun } from '../../failures/own-code/code-of-run.ts';
 import { nameOf } from '../../failures/record/describe-step.ts';
 import { hasService } from '../../failures/record/requests.ts';
 import { stackLines, waitingFunctions } from '../../failures/waits/waiting-functions.ts';
-import { isBelowService, showMessage } from '../../questions/rpc-rows.ts';
+import { isBelowService, showMessage } from '../../report/questions/rpc-rows.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { ExplainedRun } from './explained-run.ts';

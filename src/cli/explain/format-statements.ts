@@ -8,7 +8,7 @@ import type { ParsedCode } from '../../failures/own-code/parsed-code.ts';
 import { shapeOf } from '../../failures/own-code/variable.ts';
 import { isOfRaft } from '../../failures/source/is-of-raft.ts';
 import { OUTCOME } from '../../harness/nodes/variables/line-log.ts';
-import { ValueWords, type Write, writesIn } from '../../questions/writes.ts';
+import { ValueWords, type Write, writesIn } from '../../report/questions/writes.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { hanging, placeOf } from './format-code.ts';
 

@@ -94,7 +94,7 @@ export async function runCoverage(part: string, options: ExplainOptions): Promis
   if (lcov !== undefined) writeOutput(lcov, asLcov(files, pathOf));
   if (coverprofile !== undefined) writeOutput(coverprofile, asCoverProfile(files, pathOf));
   if (html !== undefined) {
-    const { renderCoveragePage } = await import('../../pages/render-coverage-page.ts');
+    const { renderCoveragePage } = await import('../../report/pages/render-coverage-page.ts');
     writeOutput(html, renderCoveragePage({ title, caveat, files }));
   }
   for (const path of [lcov, coverprofile, html]) if (path !== undefined) console.log(`wrote ${path}`);

@@ -110,7 +110,7 @@ async function playerOf(
     broken: { seen: broken.seen, scene: broken.scene },
   });
   if (html !== undefined) {
-    const { renderRunPage } = await import('../../pages/render-run-page.ts');
+    const { renderRunPage } = await import('../../report/pages/render-run-page.ts');
     const isRuleOff = showsRuleOff(question, options);
     writeOutput(html, renderRunPage(pageOf(asked, isRuleOff ? broken : kept, isRuleOff)));
   }

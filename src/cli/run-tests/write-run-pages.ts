@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { uniqueBy } from '../../base/group-by.ts';
 import { makeFolder } from '../../base/make-folder.ts';
-import { renderRunPage } from '../../pages/render-run-page.ts';
 import type { RunContext } from '../../report/document.ts';
+import { renderRunPage } from '../../report/pages/render-run-page.ts';
 import { loadCode } from '../../round/load-code.ts';
 import type { TestRound } from '../../round/test-round.ts';
 import { replayLine } from '../../runner/execution/replay-line.ts';

@@ -1,6 +1,6 @@
-import type { Chart } from '../../pages/chart-data.ts';
-import { html, type Markup } from '../../pages/markup.ts';
-import { renderPage } from '../../pages/render-page.ts';
+import type { Chart } from '../../report/pages/chart-data.ts';
+import { html, type Markup } from '../../report/pages/markup.ts';
+import { renderPage } from '../../report/pages/render-page.ts';
 
 /** A chart or a drawing, with the question that it answers. */
 export type Figure = { question: string; note: string } & ({ chart: Chart } | { drawing: Markup });

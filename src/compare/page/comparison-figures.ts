@@ -1,6 +1,6 @@
 import { wrapText } from '../../base/wrap-text.ts';
-import type { Chart, ChartAxis } from '../../pages/chart-data.ts';
-import { html } from '../../pages/markup.ts';
+import type { Chart, ChartAxis } from '../../report/pages/chart-data.ts';
+import { html } from '../../report/pages/markup.ts';
 import type { ComparedSystem } from '../comparison.ts';
 import { messagesText, shareText, timeText } from '../figures.ts';
 import type { Figure } from './compare-page.ts';

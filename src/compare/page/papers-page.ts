@@ -1,4 +1,4 @@
-import { html } from '../../pages/markup.ts';
+import { html } from '../../report/pages/markup.ts';
 import { countText } from '../figures.ts';
 import { expectedText, type TriedClaim } from '../papers/try-claim.ts';
 import { comparePage } from './compare-page.ts';

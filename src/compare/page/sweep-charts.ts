@@ -1,4 +1,4 @@
-import type { Chart } from '../../pages/chart-data.ts';
+import type { Chart } from '../../report/pages/chart-data.ts';
 import { countText, timeText } from '../figures.ts';
 import type { SweepId, SweepPoint, SweptSystem } from '../sweep.ts';
 import type { Figure } from './compare-page.ts';

@@ -1,4 +1,4 @@
-import type { ChartAxis } from '../../pages/chart-data.ts';
+import type { ChartAxis } from '../../report/pages/chart-data.ts';
 import { timeText } from '../figures.ts';
 
 /** Round durations in each unit, from 1 µs to 100 h. */

@@ -1,4 +1,4 @@
-import { html, type Markup } from '../../pages/markup.ts';
+import { html, type Markup } from '../../report/pages/markup.ts';
 import type { ComparedSystem } from '../comparison.ts';
 import {
   countText,

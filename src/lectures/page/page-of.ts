@@ -1,5 +1,5 @@
 import { packagePath } from '../../base/package-path.ts';
-import type { ExplainedRun } from '../../pages/render-run-page.ts';
+import type { ExplainedRun } from '../../report/pages/render-run-page.ts';
 import { type Asked, answerOf } from '../answer.ts';
 import type { RecordedQuestion } from '../play-question.ts';
 import { isRecorded, RECORDING_NOTE } from '../recordings.ts';

@@ -1,5 +1,5 @@
-import { html, type Markup } from '../../pages/markup.ts';
-import { renderPage } from '../../pages/render-page.ts';
+import { html, type Markup } from '../../report/pages/markup.ts';
+import { renderPage } from '../../report/pages/render-page.ts';
 import { type Answer, type Asked, answerOf, isAnsweredWithoutRule } from '../answer.ts';
 import type { RecordedQuestion } from '../play-question.ts';
 import { isRecorded } from '../recordings.ts';

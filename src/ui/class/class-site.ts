@@ -3,7 +3,7 @@ import * as z from 'zod';
 import { classPages } from '../../class/pages/class-pages.ts';
 import { unitsOf } from '../../class/record/units.ts';
 import { lockStateOf, RunFolder } from '../../class/run/run-folder.ts';
-import type { GradedRun, GradingActions, GradingState } from '../../pages/grading-data.ts';
+import type { GradedRun, GradingActions, GradingState } from '../../report/pages/grading-data.ts';
 import { LruCache } from '../lru-cache.ts';
 import { type Action, action, nothingToShow, type Site } from '../site.ts';
 import { type GradedClass, gradingState, readGradedClass, runSoFar } from './graded-class.ts';

@@ -1,4 +1,4 @@
-import type { PlayedRun } from '../../pages/lecture-data.ts';
+import type { PlayedRun } from '../../report/pages/lecture-data.ts';
 import type { Request } from '../../sdk/baseline.ts';
 import { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';

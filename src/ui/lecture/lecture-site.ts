@@ -8,7 +8,7 @@ import type { Question, RuleOff } from '../../lectures/question.ts';
 import { nameOf } from '../../lectures/question.ts';
 import { questionsOf } from '../../lectures/questions-of.ts';
 import { isRecorded, RECORDING_NOTE } from '../../lectures/recordings.ts';
-import type { LectureActions, LectureState, Played, QuestionView } from '../../pages/lecture-data.ts';
+import type { LectureActions, LectureState, Played, QuestionView } from '../../report/pages/lecture-data.ts';
 import { keyOf, LruCache } from '../lru-cache.ts';
 import { type Action, action, type Site } from '../site.ts';
 import { Player, type PlayerRequest } from './player.ts';

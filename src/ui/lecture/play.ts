@@ -6,8 +6,8 @@ import { type RecordedQuestion, recordQuestion, ruleOffOf } from '../../lectures
 import type { Question, RuleOff } from '../../lectures/question.ts';
 import { questionsOf } from '../../lectures/questions-of.ts';
 import { sideBySide } from '../../lectures/scene/side-by-side.ts';
-import type { Played, PlayedRun, PlayRequest } from '../../pages/lecture-data.ts';
-import { renderRunPage } from '../../pages/render-run-page.ts';
+import type { Played, PlayedRun, PlayRequest } from '../../report/pages/lecture-data.ts';
+import { renderRunPage } from '../../report/pages/render-run-page.ts';
 import { costsOf } from './costs.ts';
 import { withNumbers } from './sliders.ts';
 

@@ -2,7 +2,7 @@ import { type ChildProcess, fork } from 'node:child_process';
 import { childEnvironment } from '../../base/child-environment.ts';
 import { SHORT_LIVED_CODE } from '../../base/engine-options.ts';
 import { packagePath } from '../../base/package-path.ts';
-import type { Played, PlayRequest } from '../../pages/lecture-data.ts';
+import type { Played, PlayRequest } from '../../report/pages/lecture-data.ts';
 import { nothingToShow } from '../site.ts';
 
 /** With `isRuleOff`, the result is the page of that run. */

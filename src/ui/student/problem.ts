@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { LabsError } from '../../base/errors.ts';
 import { shownLine } from '../../base/shown-text.ts';
-import type { Problem } from '../../pages/student-data.ts';
+import type { Problem } from '../../report/pages/student-data.ts';
 import type { Project } from './project.ts';
 
 /** A place as build errors (`raft/raft.go:40:5: …`) and stacks name it. One at the beginning of a line may have spaces. */

@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import type { FSWatcher } from 'chokidar';
 import * as z from 'zod';
 import { variation } from '../../failures/shrink/run-file.ts';
-import type { Problem, StudentActions } from '../../pages/student-data.ts';
+import type { Problem, StudentActions } from '../../report/pages/student-data.ts';
 import { CONFIG_NAME } from '../../runner/config/config-name.ts';
 import { MAX_SEED } from '../../runner/execution/token.ts';
 import { type Action, action, type Site } from '../site.ts';

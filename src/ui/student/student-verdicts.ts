@@ -1,12 +1,12 @@
 import { basename, resolve } from 'node:path';
 import { hasExtraTests } from '../../labs/courses/course.ts';
-import type { CauseView, Status, TestView } from '../../pages/student-data.ts';
 import { asideLines } from '../../report/asides.ts';
 import { causeRows, reachOf } from '../../report/cause-text.ts';
 import { type Cause, causesOf, labelOf, sentenceOf } from '../../report/causes.ts';
 import { makeDocument, type ReportDocument, type TestReport } from '../../report/document.ts';
 import { gradedPart } from '../../report/graded-part.ts';
 import { judge } from '../../report/judgement.ts';
+import type { CauseView, Status, TestView } from '../../report/pages/student-data.ts';
 import { codeIn, codeText } from '../../report/quoted-code.ts';
 import { type VerdictLine, verdictLines } from '../../report/verdict-lines.ts';
 import { type FinishedRun, isFurtherSearch, isPending, skippedResult } from '../../runner/verdict/run-result.ts';

@@ -3,7 +3,7 @@ import { relative, sep } from 'node:path';
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
-import type { Change } from '../../pages/student-data.ts';
+import type { Change } from '../../report/pages/student-data.ts';
 import { IdleWorkers } from '../../runner/execution/idle-workers.ts';
 import { TestRunner } from '../../runner/execution/test-runner.ts';
 import { nextSearchSlot, noteSearched } from './idle-search.ts';

@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { findSandbox } from '../../../src/base/sandbox/find-sandbox.ts';
+import { languageOf } from '../../../src/failures/prints/languages.ts';
 import { whyNoNativeMachine } from '../../../src/languages/go/build/go-test/machines.ts';
 import { Originals } from '../../../src/languages/go/build/go-test/originals.ts';
 import { OriginalRunner } from '../../../src/languages/go/go-test/original-runner.ts';
-import { languageOf } from '../../../src/prints/languages.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { HAS_SANDBOX } from '../../hostile/grade-hostile.ts';
 

@@ -6,7 +6,7 @@ import { packagePath } from '../../../src/base/package-path.ts';
 import { explainRun } from '../../../src/failures/explain/explain-run.ts';
 import { Originals } from '../../../src/languages/go/build/go-test/originals.ts';
 import { OriginalRunner } from '../../../src/languages/go/go-test/original-runner.ts';
-import { renderRunPage } from '../../../src/pages/render-run-page.ts';
+import { renderRunPage } from '../../../src/report/pages/render-run-page.ts';
 import { hasChromium, launchChromium } from '../../chromium.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';

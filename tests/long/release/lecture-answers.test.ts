@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { nameOf } from '../../../src/lectures/question.ts';
 import { LECTURES } from '../../../src/lectures/registry.ts';
-import { html } from '../../../src/pages/markup.ts';
+import { html } from '../../../src/report/pages/markup.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith } from '../../cli/labs.ts';
 

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { RandomStream } from '../../../src/base/random.ts';
+import type { AddedPrint } from '../../../src/failures/prints/probe-plan.ts';
+import { type Replay, sourcesOf } from '../../../src/failures/prints/replay.ts';
+import { withPrints } from '../../../src/failures/prints/with-prints.ts';
 import { Program } from '../../../src/failures/source/program.ts';
-import type { AddedPrint } from '../../../src/prints/probe-plan.ts';
-import { type Replay, sourcesOf } from '../../../src/prints/replay.ts';
-import { withPrints } from '../../../src/prints/with-prints.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
-import { addedLines, replayIn } from '../prints/replay-in.ts';
+import { addedLines, replayIn } from '../failures/prints/replay-in.ts';
 
 const SEEDS = [1, 2, 3];
 

@@ -9,8 +9,8 @@ import { testAnchor } from '../../../src/class/pages/anchors.ts';
 import { classPages } from '../../../src/class/pages/class-pages.ts';
 import { writePages } from '../../../src/class/pages/write-pages.ts';
 import { hasChromium, launchChromium } from '../../chromium.ts';
-import { hostileWords } from '../../unit/pages/hostile-words.ts';
-import { randomClass } from '../../unit/pages/random-class.ts';
+import { hostileWords } from '../../unit/report/pages/hostile-words.ts';
+import { randomClass } from '../../unit/report/pages/random-class.ts';
 
 const IS_THERE = hasChromium('reports');
 

@@ -9,14 +9,14 @@ import { definedTest } from '../../../src/labs/registry.ts';
 import { bundleSubmission } from '../../../src/languages/typescript/build/bundle.ts';
 import { BUNDLE_NAME, BundleSourceMap } from '../../../src/languages/typescript/build/bundle-source-map.ts';
 import { VmHost } from '../../../src/languages/typescript/vm-host.ts';
-import { type ExplainedRun, renderRunPage } from '../../../src/pages/render-run-page.ts';
+import { type ExplainedRun, renderRunPage } from '../../../src/report/pages/render-run-page.ts';
 import { RunRecorder } from '../../../src/testkit/lab-test/observed-run/run-recorder.ts';
 import { runTest } from '../../../src/testkit/lab-test/run-test.ts';
 import { hasChromium, launchChromium } from '../../chromium.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { faintTexts } from '../../ui/faint-texts.ts';
 import { expectMistakeInView } from '../../ui/layout.ts';
-import { HOSTILE_WORDS } from '../../unit/pages/hostile-words.ts';
+import { HOSTILE_WORDS } from '../../unit/report/pages/hostile-words.ts';
 
 /** Planted bugs of all labs, and what each page marks first. R05, R12 and R37 break liveness. */
 const DECISIVE: Readonly<Record<string, string>> = {

@@ -3,7 +3,7 @@ import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { openProject } from '../../../src/cli/ui/run-ui.ts';
-import type { Status } from '../../../src/pages/student-data.ts';
+import type { Status } from '../../../src/report/pages/student-data.ts';
 import { unbuiltRun } from '../../../src/runner/execution/unbuilt-run.ts';
 import { EMPTY_RUN } from '../../../src/runner/verdict/run-result.ts';
 import { caveatOf } from '../../../src/ui/student/caveat.ts';

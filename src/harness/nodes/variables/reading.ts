@@ -1,5 +1,5 @@
 /**
- * A probe is an expression that `src/prints` has put into the student's code, and a reading is one value of it. A node logs
+ * A probe is an expression that `src/failures/prints` has put into the student's code, and a reading is one value of it. A node logs
  * a reading at this level, as the probe's number, the reading's kind, and a text.
  */
 export const READING_LEVEL = 'reading';

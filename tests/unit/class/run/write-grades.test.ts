@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { writeExcelCopy } from '../../../../src/class/grades/excel-copy.ts';
 import { gradeTables } from '../../../../src/class/run/write-grades.ts';
 import { folderWith } from '../../../cli/labs.ts';
-import { randomClass } from '../../pages/random-class.ts';
+import { randomClass } from '../../report/pages/random-class.ts';
 
 test.each([0, 1, 3])(
   'grades.json of %i submissions is the indented document, although it is made in pieces',
