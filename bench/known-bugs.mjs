@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { groupBy } from '../dist/base/group-by.js';
 import { definedTests } from '../dist/labs/registry.js';
-import { loadReference } from '../dist/selfcheck/load-reference.js';
+import { loadReference } from '../dist/round/selfcheck/load-reference.js';
 import { partOf } from '../dist/testkit/lab-test/lab-test.js';
 
 const load = (folder) => loadReference('planted-bugs', folder, 'index.ts');

@@ -4,12 +4,12 @@
 
 import { findConditions, findSystem } from '../dist/cli/compare/compare-choice.js';
 import { runOnSeeds } from '../dist/cli/compare/compare-systems.js';
-import { bundleSystem } from '../dist/compare/bundle-system.js';
-import { plansFor } from '../dist/compare/fault-plans.js';
-import { planOf } from '../dist/compare/run-plan.js';
+import { bundleSystem } from '../dist/lectures/compare/bundle-system.js';
+import { plansFor } from '../dist/lectures/compare/fault-plans.js';
+import { planOf } from '../dist/lectures/compare/run-plan.js';
 import { playQuestion } from '../dist/lectures/play-question.js';
 import { LECTURES } from '../dist/lectures/registry.js';
-import { loadReference } from '../dist/selfcheck/load-reference.js';
+import { loadReference } from '../dist/round/selfcheck/load-reference.js';
 import { sized } from './sized.mjs';
 
 /** System → its lecture, and its workloads. */

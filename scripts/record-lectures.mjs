@@ -3,7 +3,7 @@ import { deepStrictEqual } from 'node:assert';
 import { mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { writeWhole } from '../dist/base/write-whole.js';
-import { loadSystemBugs } from '../dist/compare/system-bug.js';
+import { loadSystemBugs } from '../dist/lectures/compare/system-bug.js';
 import { recordQuestion, ruleOffOf } from '../dist/lectures/play-question.js';
 import { recordingPath } from '../dist/lectures/recordings.js';
 import { LECTURES } from '../dist/lectures/registry.js';

@@ -8,8 +8,8 @@ import { unitsOf } from '../src/class/record/units.ts';
 import { gradingPlan } from '../src/cli/ci/autograder-job.ts';
 import { autograderSettings } from '../src/cli/export/autograder-settings.ts';
 import { gradeSpecFor } from '../src/cli/grade/grade-spec-for.ts';
-import { makePlan } from '../src/plan/make-plan.ts';
-import { runContext, runsOf } from '../src/plan/plan.ts';
+import { makePlan } from '../src/round/plan/make-plan.ts';
+import { runContext, runsOf } from '../src/round/plan/plan.ts';
 import { configJsonSchema } from '../src/runner/config/schema.ts';
 import { folderWith } from './cli/labs.ts';
 

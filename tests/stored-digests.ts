@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { packagePath } from '../src/base/package-path.ts';
 
-/** `tests/long/selfcheck/correct-designs` writes these files. A line has the name of a test, and its digest with seed 1. */
+/** `tests/long/round/selfcheck/correct-designs` writes these files. A line has the name of a test, and its digest with seed 1. */
 export const DIGESTS = packagePath('tests', 'fixtures', 'digests');
 
 /** Name of a test → the digest of a solution in TypeScript. */

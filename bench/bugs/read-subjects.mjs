@@ -99,7 +99,7 @@ function labsOf(folder, parts) {
   return [...new Set(testsCalled(workspaceOf(folder).config.course, parts).map(({ entry }) => entry.name))];
 }
 
-/** @param {string} folder @returns {import('../../dist/plan/workspace.js').Workspace} */
+/** @param {string} folder @returns {import('../../dist/round/plan/workspace.js').Workspace} */
 export function workspaceOf(folder) {
   const submission = isFolder(folder) ? findSubmission(folder) : undefined;
   if (submission?.courseId === undefined)

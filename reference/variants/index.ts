@@ -1,4 +1,4 @@
-import type { Variant } from '../../src/selfcheck/variant.ts';
+import type { Variant } from '../../src/round/selfcheck/variant.ts';
 import { asksWhoLeads } from './kvraft/asks-who-leads.ts';
 import { earlyRefusals } from './kvraft1/early-refusals.ts';
 import { unhurried } from './lock/unhurried.ts';

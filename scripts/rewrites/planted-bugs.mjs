@@ -1,5 +1,5 @@
-import { loadReference } from '../../dist/selfcheck/load-reference.js';
-import { loadLabBugs } from '../../dist/selfcheck/planted-bug.js';
+import { loadReference } from '../../dist/round/selfcheck/load-reference.js';
+import { loadLabBugs } from '../../dist/round/selfcheck/planted-bug.js';
 
 /**
  * @typedef {object} PlantedBug

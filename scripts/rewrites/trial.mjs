@@ -14,7 +14,7 @@ import { REWRITE_NAMES } from './rewrite.mjs';
 /** Most rewrites are applied together, because building the code costs more than running it. */
 const REWRITE_CHANCE = 0.75;
 
-/** @type {(planned: import('../../src/plan/plan.ts').PlannedTest) => boolean} */
+/** @type {(planned: import('../../src/round/plan/plan.ts').PlannedTest) => boolean} */
 const isCheap = ({ test, runs }) => !test.isLong && test.shortRuns === undefined && runs[0].steered === undefined;
 
 /**

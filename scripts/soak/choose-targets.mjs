@@ -4,14 +4,14 @@ import { LabsError } from '../../dist/base/errors.js';
 import { filesBelow } from '../../dist/base/files-below.js';
 import { remembered } from '../../dist/base/remembered.js';
 import { COURSES, findCourse, UNNAMED_COURSE } from '../../dist/labs/courses/registry.js';
-import { makePlan } from '../../dist/plan/make-plan.js';
+import { makePlan } from '../../dist/round/plan/make-plan.js';
 import { expandParts, partsCalled } from '../../dist/runner/config/names.js';
 import { digestOf } from '../../dist/runner/submission/cache.js';
 import { partOf } from '../../dist/testkit/lab-test/lab-test.js';
 
 /**
  * @typedef {import('./designs.mjs').Design} Design
- * @typedef {import('../../src/plan/plan.ts').Plan} Plan
+ * @typedef {import('../../src/round/plan/plan.ts').Plan} Plan
  * @typedef {{ parts: string[], course?: string, test?: RegExp, design?: RegExp, language?: string }} Choice
  * @typedef {{ design: Design, part: string, plan: Plan }} Target one part of one design, with the chosen tests.
  */

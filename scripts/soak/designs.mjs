@@ -6,8 +6,8 @@ import { changeFiles } from '../../bench/change-files.mjs';
 import { publicHabits } from '../../bench/public-habits.mjs';
 import { packagePath } from '../../dist/base/package-path.js';
 import { COURSES } from '../../dist/labs/courses/registry.js';
+import { loadReference } from '../../dist/round/selfcheck/load-reference.js';
 import { writePatched } from '../../dist/runner/submission/source-patch.js';
-import { loadReference } from '../../dist/selfcheck/load-reference.js';
 import { promptReplication } from '../../dist/testkit/contract/replicated.js';
 import { COORDINATOR_RENAMES, OUTPUT_IN_MESSAGES } from './committing-coordinators.mjs';
 import {
@@ -62,7 +62,7 @@ const since2025 = (id, ...args) => ({
   write: (folder) => execFileSync(process.execPath, [packagePath('scripts', 'go-since-2025.mjs'), folder, ...args]),
 });
 
-/** @type {(variant: import('../../src/selfcheck/variant.ts').Variant) => Design} */
+/** @type {(variant: import('../../src/round/selfcheck/variant.ts').Variant) => Design} */
 const ofVariant = ({ id, lab, patches }) => ({
   ...TYPESCRIPT,
   id,

@@ -1,5 +1,5 @@
 import { groupBy } from '../../dist/base/group-by.js';
-import { replayContext } from '../../dist/plan/replay-context.js';
+import { replayContext } from '../../dist/round/plan/replay-context.js';
 import { replayLine } from '../../dist/runner/execution/replay-line.js';
 import { VERDICTS } from '../../dist/runner/verdict/points.js';
 

@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { remembered } from '../../dist/base/remembered.js';
-import { runsOf } from '../../dist/plan/plan.js';
 import { loadCode } from '../../dist/round/load-code.js';
+import { runsOf } from '../../dist/round/plan/plan.js';
 import { IdleWorkers } from '../../dist/runner/execution/idle-workers.js';
 import { Search } from '../../dist/runner/execution/search/search.js';
 import { TestRunner } from '../../dist/runner/execution/test-runner.js';
@@ -86,7 +86,7 @@ async function refutedIn({ plannedRun, run }, runner, verified) {
 }
 
 /**
- * @param {import('../../src/plan/plan.ts').PlannedTest} planned its runs give the mix of plain runs, holds and the race detector.
+ * @param {import('../../src/round/plan/plan.ts').PlannedTest} planned its runs give the mix of plain runs, holds and the race detector.
  * @returns {(runner: TestRunner) => Promise<FinishedRun>} a function that grades one more run.
  */
 function makePlayer({ test, runs }) {

@@ -1,9 +1,9 @@
 import { statSync } from 'node:fs';
 import { LabsError } from '../base/errors.ts';
 import type { Course } from '../labs/courses/course.ts';
-import { noteYear } from '../plan/note-year.ts';
-import type { CodeOptions } from '../plan/options.ts';
-import { openWorkspace, type Workspace } from '../plan/workspace.ts';
+import { noteYear } from '../round/plan/note-year.ts';
+import type { CodeOptions } from '../round/plan/options.ts';
+import { openWorkspace, type Workspace } from '../round/plan/workspace.ts';
 import { findTest, namesOneTest } from '../runner/config/names.ts';
 import { tokenOf } from '../runner/execution/token.ts';
 import { partOf } from '../testkit/lab-test/lab-test.ts';

@@ -3,7 +3,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { type Command, Option } from 'commander';
 import { LabsError } from '../base/errors.ts';
 import { realPath } from '../base/paths.ts';
-import type { HostOptions } from '../plan/options.ts';
+import type { HostOptions } from '../round/plan/options.ts';
 
 /** Adds `--host`. Code that a class has handed in runs in the sandbox unless somebody says otherwise. */
 export function addHostOption(command: Command): Command {

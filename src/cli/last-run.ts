@@ -1,10 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod';
-import type { CodeOptions } from '../plan/options.ts';
 import type { Cause } from '../report/causes.ts';
 import type { ReportDocument, TestReport } from '../report/document.ts';
 import { judge } from '../report/judgement.ts';
 import { outcomesOf } from '../report/test-outcome.ts';
+import type { CodeOptions } from '../round/plan/options.ts';
 import { joinToken } from '../runner/execution/token.ts';
 import { digestOf, readCachedJson, writeCached } from '../runner/submission/cache.ts';
 import { FINDING_REASONS } from '../testkit/lab-test/finding.ts';

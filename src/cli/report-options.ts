@@ -1,5 +1,5 @@
 import { type Command, Option } from 'commander';
-import type { ReportOptions } from '../plan/options.ts';
+import type { ReportOptions } from '../round/plan/options.ts';
 import { noteIdleOptions } from './idle-options.ts';
 
 /**

@@ -5,7 +5,7 @@ import { printNotes } from '../base/print-notes.ts';
 import { RunUser } from '../base/sandbox/run-user.ts';
 import type { Sandbox } from '../base/sandbox/sandbox.ts';
 import { findToolchain, folderForPrograms } from '../languages/go/build/toolchain.ts';
-import type { PlannedReports } from '../plan/plan-reports.ts';
+import type { PlannedReports } from '../round/plan/plan-reports.ts';
 import type { LoadedConfig } from '../runner/config/load-config.ts';
 import { writableFolder } from '../runner/submission/cache.ts';
 

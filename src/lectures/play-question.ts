@@ -1,12 +1,12 @@
 import { known } from '../base/assert.ts';
 import { EXIT, LabsError } from '../base/errors.ts';
-import { type BlockTree, readBlockTree } from '../compare/block-tree.ts';
-import type { SystemBug } from '../compare/system-bug.ts';
 import type { SimNode } from '../harness/nodes/sim-node.ts';
 import { BudgetExceeded } from '../harness/simulation/budget.ts';
 import { type Evidence, evidence } from '../testkit/lab-test/failure.ts';
 import type { RunRecord } from '../testkit/lab-test/observed-run/run-record.ts';
 import { RunRecorder } from '../testkit/lab-test/observed-run/run-recorder.ts';
+import { type BlockTree, readBlockTree } from './compare/block-tree.ts';
+import type { SystemBug } from './compare/system-bug.ts';
 import type { Question, RuleOff } from './question.ts';
 import { isRecorded, readRecording } from './recordings.ts';
 import { callWords, resultWords } from './scene/call-words.ts';

@@ -1,6 +1,6 @@
-import type { LectureSystem } from '../compare/system.ts';
-import type { Topology } from '../compare/topology.ts';
 import type { SourcePatch } from '../runner/submission/source-patch.ts';
+import type { LectureSystem } from './compare/system.ts';
+import type { Topology } from './compare/topology.ts';
 import type { Stage } from './stage.ts';
 
 /** A rule of a system, and the mistake of a system without it. A planted bug is one. */

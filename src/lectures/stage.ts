@@ -1,7 +1,4 @@
 import { known } from '../base/assert.ts';
-import { bundleSystem } from '../compare/bundle-system.ts';
-import { type DeployedLectureSystem, Deployment, type LectureSystem } from '../compare/system.ts';
-import { type Topology, threeRegions } from '../compare/topology.ts';
 import type { SimNode } from '../harness/nodes/sim-node.ts';
 import { World } from '../harness/world.ts';
 import { type Bundle, VmHost } from '../languages/typescript/vm-host.ts';
@@ -9,6 +6,9 @@ import type { SourcePatch } from '../runner/submission/source-patch.ts';
 import type { Outcome, Step } from '../sdk/baseline.ts';
 import type { RunRecorder } from '../testkit/lab-test/observed-run/run-recorder.ts';
 import { Cluster, idsOf } from '../testkit/servers/cluster.ts';
+import { bundleSystem } from './compare/bundle-system.ts';
+import { type DeployedLectureSystem, Deployment, type LectureSystem } from './compare/system.ts';
+import { type Topology, threeRegions } from './compare/topology.ts';
 
 /** A system on a topology, with clients that a script directs step by step. */
 export class Stage extends Cluster {

@@ -4,10 +4,6 @@ import { shownPath } from '../base/paths.ts';
 import type { Sandbox } from '../base/sandbox/sandbox.ts';
 import { shownLine } from '../base/shown-text.ts';
 import { mayComeFromTester, onlyWithOurTester } from '../languages/go/handout/prove-port-error.ts';
-import type { CodeOptions } from '../plan/options.ts';
-import { type Plan, runsOf } from '../plan/plan.ts';
-import { showsOneRun } from '../plan/settings.ts';
-import { codeFolderOf } from '../plan/workspace.ts';
 import { timedWork } from '../runner/execution/timed-work.ts';
 import { unbuiltRun } from '../runner/execution/unbuilt-run.ts';
 import { snapshotOf } from '../runner/submission/load-version.ts';
@@ -20,6 +16,10 @@ import { judgeOriginalRun } from '../runner/verdict/run-rulings.ts';
 import type { LabEntry } from '../testkit/lab-test/lab-entry.ts';
 import type { LabTest } from '../testkit/lab-test/lab-test.ts';
 import { loadCode } from './load-code.ts';
+import type { CodeOptions } from './plan/options.ts';
+import { type Plan, runsOf } from './plan/plan.ts';
+import { showsOneRun } from './plan/settings.ts';
+import { codeFolderOf } from './plan/workspace.ts';
 
 type Tools = Pick<LoadOptions, 'sandbox' | 'compile' | 'signal'>;
 

@@ -2,11 +2,11 @@ import { residentMb, treeOf } from '../base/sandbox/process-tree.ts';
 import { jobMemoryMb } from '../base/sandbox/sandbox.ts';
 import { isBuilding } from '../base/share-cores.ts';
 import { temporaryFolder } from '../base/temporary-folder.ts';
-import type { Plan } from '../plan/plan.ts';
 import { TestRunner, type TestRunnerOptions } from '../runner/execution/test-runner.ts';
 import type { RunResult } from '../runner/verdict/run-result.ts';
 import type { RunRecord } from '../testkit/lab-test/observed-run/run-record.ts';
 import { AnalysisProcess, LimitMet, MEMORY_CHECK_MS } from './analysis-process.ts';
+import type { Plan } from './plan/plan.ts';
 
 /** A job has 500 MB (`usualJobs`), and memory still grows between two checks. Go's servers and compilers need more. */
 const TYPESCRIPT_JOB_MB = 480;

@@ -1,9 +1,9 @@
 import { compileInWorker } from '../languages/go/build/compile-in-worker.ts';
-import type { Settings } from '../plan/settings.ts';
 import { BackgroundWorkers } from '../runner/execution/background/background-workers.ts';
 import { socketPath } from '../runner/execution/background/socket-path.ts';
 import { IdleWorkers, type WorkerSource } from '../runner/execution/idle-workers.ts';
 import type { LoadOptions } from '../runner/submission/submission.ts';
+import type { Settings } from './plan/settings.ts';
 
 /** The work of earlier runs that a command uses. Sandboxed and verbose runs use none of it (`TestRunner`). */
 export interface Reuse {

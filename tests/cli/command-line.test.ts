@@ -10,9 +10,9 @@ import { EXAMPLES, FIRST_STEPS, GO_EXAMPLES } from '../../src/cli/help/examples.
 import { makeProgram } from '../../src/cli/main.ts';
 import { fromGoTest } from '../../src/cli/run-tests/go-flags.ts';
 import { testCommand } from '../../src/cli/run-tests/test-command.ts';
-import { makePlan } from '../../src/plan/make-plan.ts';
-import { runsOf } from '../../src/plan/plan.ts';
-import { openWorkspace } from '../../src/plan/workspace.ts';
+import { makePlan } from '../../src/round/plan/make-plan.ts';
+import { runsOf } from '../../src/round/plan/plan.ts';
+import { openWorkspace } from '../../src/round/plan/workspace.ts';
 import { labs } from './in-process.ts';
 import { folderWith, IDLE_RAFT, raftModule } from './labs.ts';
 

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { EDITION } from '../../src/base/edition.ts';
 import { readFlags } from '../../src/cli/go/go-test-flags.ts';
 import { COURSES, findCourse } from '../../src/labs/courses/registry.ts';
-import { openWorkspace } from '../../src/plan/workspace.ts';
+import { openWorkspace } from '../../src/round/plan/workspace.ts';
 import { parseToken, tokenOf } from '../../src/runner/execution/token.ts';
 import { OLD_DATA, oldData, storedTokens } from '../old-data.ts';
 import { buggyReference, votesTwice } from '../scenario/search/buggy.ts';

@@ -1,4 +1,4 @@
-import type { LabBug } from '../../../src/selfcheck/planted-bug.ts';
+import type { LabBug } from '../../../src/round/selfcheck/planted-bug.ts';
 import { labBug } from '../labs/index.ts';
 
 /** Bugs that students who write Go really have, planted in `reference/go`. */

@@ -1,4 +1,4 @@
-import type { LabBug } from '../../../src/selfcheck/planted-bug.ts';
+import type { LabBug } from '../../../src/round/selfcheck/planted-bug.ts';
 import { GLOMERS_BUGS } from './glomers.ts';
 import { KVAPPEND_BUGS } from './kvappend.ts';
 import { KVRAFT_BUGS } from './kvraft.ts';

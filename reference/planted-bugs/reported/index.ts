@@ -1,4 +1,4 @@
-import type { Bug } from '../../../src/selfcheck/planted-bug.ts';
+import type { Bug } from '../../../src/round/selfcheck/planted-bug.ts';
 import keyValue from './key-value.json' with { type: 'json' };
 import mapreduce from './mapreduce.json' with { type: 'json' };
 import raft from './raft.json' with { type: 'json' };

@@ -1,5 +1,5 @@
+import type { Bug } from '../../../src/round/selfcheck/planted-bug.ts';
 import type { SourcePatch } from '../../../src/runner/submission/source-patch.ts';
-import type { Bug } from '../../../src/selfcheck/planted-bug.ts';
 
 /** A typical mistake of students, written again as a change of a reference in Go. The patterns are model-labelled. */
 export interface StudentBug extends Bug {

@@ -1,4 +1,4 @@
-import type { SystemBug } from '../../../src/compare/system-bug.ts';
+import type { SystemBug } from '../../../src/lectures/compare/system-bug.ts';
 import { TWO_PHASE_COMMIT_BUGS } from './2pc.ts';
 import { AT_MOST_ONCE_BUGS } from './at-most-once.ts';
 import { BITCOIN_BUGS } from './bitcoin.ts';

@@ -1,4 +1,4 @@
-import type { SystemBug } from '../../../src/compare/system-bug.ts';
+import type { SystemBug } from '../../../src/lectures/compare/system-bug.ts';
 
 export const ZOOKEEPER_BUGS: readonly SystemBug[] = [
   {

@@ -1,4 +1,4 @@
-import type { Bug } from '../../../src/selfcheck/planted-bug.ts';
+import type { Bug } from '../../../src/round/selfcheck/planted-bug.ts';
 import bugs from './bugs.json' with { type: 'json' };
 
 /** A change of `reference/systems` to which no fault plan is tuned. Its id is its place in the list, from 1. */

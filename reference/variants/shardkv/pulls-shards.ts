@@ -1,4 +1,4 @@
-import type { Variant } from '../../../src/selfcheck/variant.ts';
+import type { Variant } from '../../../src/round/selfcheck/variant.ts';
 
 export const pullsShards: Variant = {
   id: 'pulls-shards',

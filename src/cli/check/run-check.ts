@@ -10,7 +10,7 @@ import { JEPSEN_WORKLOADS } from '../../checker/files/workloads/registry.ts';
 import { OBJECTS } from '../../checker/objects.ts';
 import { LEVELS } from '../../checker/registry.ts';
 import type { CheckOptions } from '../../checker/verdict.ts';
-import { parseCount } from '../../plan/parse-count.ts';
+import { parseCount } from '../../round/plan/parse-count.ts';
 import { writeText } from '../lay-out-console.ts';
 import { checkOutput, writeOutput } from '../output-file.ts';
 import { windowColumns } from '../window-columns.ts';

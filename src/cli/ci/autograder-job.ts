@@ -2,8 +2,8 @@ import { EXIT } from '../../base/errors.ts';
 import { groupsOf } from '../../base/group-by.ts';
 import { printNotes } from '../../base/print-notes.ts';
 import { killEach, treeOf } from '../../base/sandbox/process-tree.ts';
-import type { Plan } from '../../plan/plan.ts';
 import type { ReportDocument } from '../../report/document.ts';
+import type { Plan } from '../../round/plan/plan.ts';
 import { failsTest, isSimulated } from '../../runner/verdict/referee.ts';
 import { type FinishedRun, isPending, skippedResult } from '../../runner/verdict/run-result.ts';
 

@@ -1,5 +1,5 @@
-import { makePlan } from '../../plan/make-plan.ts';
-import type { CodeOptions } from '../../plan/options.ts';
+import { makePlan } from '../../round/plan/make-plan.ts';
+import type { CodeOptions } from '../../round/plan/options.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 
 /**

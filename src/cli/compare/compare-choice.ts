@@ -1,13 +1,13 @@
 import { LabsError } from '../../base/errors.ts';
 import { suggest } from '../../base/suggest.ts';
-import { ALL_FAULTS, FAULT_PLANS } from '../../compare/fault-plans.ts';
-import type { RunPlan } from '../../compare/run-plan.ts';
-import { rolesOf } from '../../compare/run-system.ts';
-import { SEVERAL_STEPS, type System } from '../../compare/system.ts';
-import { SYSTEMS } from '../../compare/systems/registry.ts';
-import { TOPOLOGIES } from '../../compare/topology.ts';
-import type { Workload } from '../../compare/workload.ts';
-import { WORKLOADS } from '../../compare/workloads/registry.ts';
+import { ALL_FAULTS, FAULT_PLANS } from '../../lectures/compare/fault-plans.ts';
+import type { RunPlan } from '../../lectures/compare/run-plan.ts';
+import { rolesOf } from '../../lectures/compare/run-system.ts';
+import { SEVERAL_STEPS, type System } from '../../lectures/compare/system.ts';
+import { SYSTEMS } from '../../lectures/compare/systems/registry.ts';
+import { TOPOLOGIES } from '../../lectures/compare/topology.ts';
+import type { Workload } from '../../lectures/compare/workload.ts';
+import { WORKLOADS } from '../../lectures/compare/workloads/registry.ts';
 
 /**
  * @param kindsOf the words, such as `partition` or `raft`, for which the error suggests an entry.

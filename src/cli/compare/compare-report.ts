@@ -1,13 +1,13 @@
 import { EXIT } from '../../base/errors.ts';
-import type { ComparedSystem } from '../../compare/comparison.ts';
-import { comparePage } from '../../compare/page/compare-page.ts';
-import { comparisonFigures } from '../../compare/page/comparison-figures.ts';
-import { comparisonHeadline, sweepHeadline } from '../../compare/page/headline.ts';
-import { sweepCharts } from '../../compare/page/sweep-charts.ts';
-import { comparisonTable, sweepTable } from '../../compare/page/verdict-table.ts';
-import { proportionsOf } from '../../compare/papers/proportions.ts';
-import { hasBursts, type RunPlan } from '../../compare/run-plan.ts';
-import type { SweepId, SweptSystem } from '../../compare/sweep.ts';
+import type { ComparedSystem } from '../../lectures/compare/comparison.ts';
+import { comparePage } from '../../lectures/compare/page/compare-page.ts';
+import { comparisonFigures } from '../../lectures/compare/page/comparison-figures.ts';
+import { comparisonHeadline, sweepHeadline } from '../../lectures/compare/page/headline.ts';
+import { sweepCharts } from '../../lectures/compare/page/sweep-charts.ts';
+import { comparisonTable, sweepTable } from '../../lectures/compare/page/verdict-table.ts';
+import { proportionsOf } from '../../lectures/compare/papers/proportions.ts';
+import { hasBursts, type RunPlan } from '../../lectures/compare/run-plan.ts';
+import type { SweepId, SweptSystem } from '../../lectures/compare/sweep.ts';
 import { checkOutput, writeOutput } from '../output-file.ts';
 import { sweptRows, type TableKind, tableHeading, tableLegend, tableRow } from './compare-table.ts';
 

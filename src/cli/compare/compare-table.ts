@@ -1,7 +1,7 @@
 import chalk from 'chalk';
 import { known } from '../../base/assert.ts';
 import { wrapText } from '../../base/wrap-text.ts';
-import type { ComparedSystem } from '../../compare/comparison.ts';
+import type { ComparedSystem } from '../../lectures/compare/comparison.ts';
 import {
   countText,
   lessonsOf,
@@ -12,9 +12,9 @@ import {
   settingText,
   shareText,
   timeText,
-} from '../../compare/figures.ts';
-import type { RunPlan } from '../../compare/run-plan.ts';
-import type { SweepId, SweptSystem } from '../../compare/sweep.ts';
+} from '../../lectures/compare/figures.ts';
+import type { RunPlan } from '../../lectures/compare/run-plan.ts';
+import type { SweepId, SweptSystem } from '../../lectures/compare/sweep.ts';
 
 /** Columns of a terminal. */
 export const LINE = 80;

@@ -73,7 +73,7 @@ function namesOf(things: readonly { id: string; name: string }[]): string[] {
 
 /** The config that the command would use with the options that have been typed so far. */
 async function configOf(words: readonly string[]): Promise<LoadedConfig> {
-  const { openWorkspace } = await import('../../plan/workspace.ts');
+  const { openWorkspace } = await import('../../round/plan/workspace.ts');
   const options = ['course', 'config', 'submission'].flatMap((name) => {
     const at = words.indexOf(`--${name}`);
     return at < 0 ? [] : [[name, words[at + 1]]];

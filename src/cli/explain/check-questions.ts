@@ -1,7 +1,7 @@
 import { LabsError } from '../../base/errors.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { parsePrint } from '../../failures/prints/probe-plan.ts';
-import { parseTime } from '../../plan/log-view-of.ts';
+import { parseTime } from '../../round/plan/log-view-of.ts';
 import type { ExplainOptions } from './explain-options.ts';
 
 /** A moment of a run. Without a field, it is the end of the record. */

@@ -1,4 +1,4 @@
-import type { CodeOptions, LogOptions } from '../../plan/options.ts';
+import type { CodeOptions, LogOptions } from '../../round/plan/options.ts';
 
 /** The questions about the student's own code in a run. */
 export interface Questions {

@@ -12,10 +12,10 @@ import {
 } from '../../failures/own-code/coverage.ts';
 import { parseOwnCode } from '../../failures/own-code/parsed-code.ts';
 import { SourceFiles } from '../../failures/own-code/source-files.ts';
-import { chooseTests } from '../../plan/choose-tests.ts';
-import { parseJobs } from '../../plan/parse-count.ts';
-import { openForPorts } from '../../plan/workspace.ts';
 import { loadCode } from '../../round/load-code.ts';
+import { chooseTests } from '../../round/plan/choose-tests.ts';
+import { parseJobs } from '../../round/plan/parse-count.ts';
+import { openForPorts } from '../../round/plan/workspace.ts';
 import { planRuns } from '../../runner/execution/plan.ts';
 import { requirePort } from '../../runner/execution/require-port.ts';
 import { TestRunner } from '../../runner/execution/test-runner.ts';

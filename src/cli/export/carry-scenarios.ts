@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join, posix, relative, sep } from 'node:path';
 import { uniqueBy } from '../../base/group-by.ts';
-import { liesIn } from '../../plan/scenarios/origins.ts';
-import { SOLVED_MARK, solvedMark } from '../../plan/scenarios/solved-mark.ts';
+import { liesIn } from '../../round/plan/scenarios/origins.ts';
+import { SOLVED_MARK, solvedMark } from '../../round/plan/scenarios/solved-mark.ts';
 import type { LoadedConfig, LoadedScenarios } from '../../runner/config/load-config.ts';
 import type { Config } from '../../runner/config/schema.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';

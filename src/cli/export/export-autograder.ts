@@ -20,11 +20,11 @@ import { CARRIED_MODULES, modulesToCarry } from '../../languages/go/build/staff-
 import { isTested, NEWEST_GO } from '../../languages/go/build/toolchain.ts';
 import { describeLeftOut } from '../../languages/go/handout/list-tests.ts';
 import { PACKAGES_ARCHIVE, packCoursePackages } from '../../languages/typescript/build/course-packages.ts';
-import { noteYear } from '../../plan/note-year.ts';
-import { machineWithClock, openConfig } from '../../plan/open-config.ts';
-import type { ConfigOptions } from '../../plan/options.ts';
-import { parseCount } from '../../plan/parse-count.ts';
 import { gradedPart } from '../../report/graded-part.ts';
+import { noteYear } from '../../round/plan/note-year.ts';
+import { machineWithClock, openConfig } from '../../round/plan/open-config.ts';
+import type { ConfigOptions } from '../../round/plan/options.ts';
+import { parseCount } from '../../round/plan/parse-count.ts';
 import type { LoadedConfig } from '../../runner/config/load-config.ts';
 import { findSubmission } from '../../runner/submission/find-submission.ts';
 import { LAB_ENTRIES } from '../../runner/submission/lab-entries.ts';

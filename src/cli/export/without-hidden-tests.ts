@@ -1,7 +1,7 @@
 import { LabsError } from '../../base/errors.ts';
 import { listIds, listNames } from '../../base/first-names.ts';
-import { refuseHiddenIn } from '../../plan/scenarios/refuse-hidden.ts';
 import { gradedPart } from '../../report/graded-part.ts';
+import { refuseHiddenIn } from '../../round/plan/scenarios/refuse-hidden.ts';
 import type { LoadedConfig } from '../../runner/config/load-config.ts';
 import { requiredPoints } from '../../runner/config/resolve-config.ts';
 import { sumPoints } from '../../runner/verdict/points.ts';

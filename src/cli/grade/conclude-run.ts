@@ -8,7 +8,7 @@ import { courseOfSpec } from '../../class/record/grade-spec.ts';
 import { type RunFolder, whileLocked } from '../../class/run/run-folder.ts';
 import { settleTerm } from '../../class/term/settle-term.ts';
 import { TERM_NAME, type TermFolder } from '../../class/term/term-folder.ts';
-import { openConfig } from '../../plan/open-config.ts';
+import { openConfig } from '../../round/plan/open-config.ts';
 import type { LoadedConfig } from '../../runner/config/load-config.ts';
 import { termWarnings } from '../term/term-warnings.ts';
 

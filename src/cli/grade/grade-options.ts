@@ -1,5 +1,5 @@
 import type { GradeSpec } from '../../class/record/grade-spec.ts';
-import type { ConfigOptions } from '../../plan/options.ts';
+import type { ConfigOptions } from '../../round/plan/options.ts';
 
 /** Options of the commands that run a class, as commander delivers them. */
 export interface ClassOptions extends ConfigOptions {

@@ -10,7 +10,7 @@ import { NO_TIMINGS, readTimings } from '../../class/run/timings.ts';
 import { testsWithPoints } from '../../class/trials/solution-trial.ts';
 import { COURSES, findCourse } from '../../labs/courses/registry.ts';
 import { describeLeftOut } from '../../languages/go/handout/list-tests.ts';
-import { yearNotes } from '../../plan/note-year.ts';
+import { yearNotes } from '../../round/plan/note-year.ts';
 import { checkMachine, keptMachine } from '../require-machine.ts';
 import { findSolutions, type Solution } from './find-solutions.ts';
 import type { Target } from './find-target.ts';

@@ -28,7 +28,7 @@ import { misfitOf } from '../../languages/go/build/signatures/misfit.ts';
 import { isTooOld } from '../../languages/go/build/toolchain.ts';
 import { unknownMains } from '../../languages/go/build/unknown-mains.ts';
 import { glanceAtTests, listTests } from '../../languages/go/handout/list-tests.ts';
-import { labTreeOf } from '../../plan/workspace.ts';
+import { labTreeOf } from '../../round/plan/workspace.ts';
 import { orNothing } from '../../runner/submission/or-nothing.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { isPortOf } from '../../testkit/lab-test/lab-test.ts';

@@ -9,7 +9,7 @@ import { shellWord } from '../../base/shell-word.ts';
 import { pathsInRoster } from '../../class/people/roster.ts';
 import { foldersAbove } from '../../languages/typescript/build/folders-above.ts';
 import { conventionalModule } from '../../languages/typescript/build/locate.ts';
-import { topOfCode } from '../../plan/scenarios/origins.ts';
+import { topOfCode } from '../../round/plan/scenarios/origins.ts';
 import { CONFIG_NAME } from '../../runner/config/config-name.ts';
 import { parseJson } from '../../runner/config/parse-json.ts';
 import { SIGNS } from '../../runner/submission/find-submission.ts';

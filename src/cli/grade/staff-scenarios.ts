@@ -1,7 +1,7 @@
 import { LabsError } from '../../base/errors.ts';
 import { shownPath } from '../../base/paths.ts';
-import { addScenarios, withScenarioTests } from '../../plan/scenarios/add-scenarios.ts';
-import { submittedIn } from '../../plan/scenarios/origins.ts';
+import { addScenarios, withScenarioTests } from '../../round/plan/scenarios/add-scenarios.ts';
+import { submittedIn } from '../../round/plan/scenarios/origins.ts';
 import type { LoadedConfig } from '../../runner/config/load-config.ts';
 import { scenarioTest } from '../../scenarios/with-scenarios.ts';
 import type { ScenarioFile } from '../../testkit/lab-test/user-scenario.ts';

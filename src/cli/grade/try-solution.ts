@@ -18,7 +18,7 @@ import { solutionError } from '../../class/trials/solution-error.ts';
 import { passesAll, runSolution, solutionUnits, testsWithPoints } from '../../class/trials/solution-trial.ts';
 import { entriesOf } from '../../labs/courses/course.ts';
 import { packCoursePackages } from '../../languages/typescript/build/course-packages.ts';
-import { allowsCache } from '../../plan/allows-cache.ts';
+import { allowsCache } from '../../round/plan/allows-cache.ts';
 import type { LoadedConfig } from '../../runner/config/load-config.ts';
 import { PrivateFolder } from '../../runner/submission/private-folder.ts';
 import { terminalSpinner } from '../spinner.ts';

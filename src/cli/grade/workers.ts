@@ -6,7 +6,7 @@ import { Connection } from '../../class/queue/connect.ts';
 import { QueueExecutor } from '../../class/queue/queue-executor.ts';
 import type { GradeSpec } from '../../class/record/grade-spec.ts';
 import type { RunFolder } from '../../class/run/run-folder.ts';
-import { parseJobs } from '../../plan/parse-count.ts';
+import { parseJobs } from '../../round/plan/parse-count.ts';
 import { requireIsolation } from '../../runner/execution/isolation.ts';
 import type { ProcessIsolation } from '../../runner/execution/messages.ts';
 import type { ClassOptions } from './grade-options.ts';

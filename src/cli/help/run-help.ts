@@ -12,7 +12,7 @@ import { textWidth } from '../../base/text-width.ts';
 import { wrapText } from '../../base/wrap-text.ts';
 import { type Course, testsOf } from '../../labs/courses/course.ts';
 import { findCourse, UNNAMED_COURSE } from '../../labs/courses/registry.ts';
-import { openWorkspace } from '../../plan/workspace.ts';
+import { openWorkspace } from '../../round/plan/workspace.ts';
 import type { LoadedConfig, LoadedScenarios } from '../../runner/config/load-config.ts';
 import { partsCalled } from '../../runner/config/names.ts';
 import { printPaged } from '../print-paged.ts';

@@ -5,7 +5,7 @@ import { lstatSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { writeWhole } from '../../base/write-whole.ts';
-import { SOLVED_MARK } from '../../plan/scenarios/solved-mark.ts';
+import { SOLVED_MARK } from '../../round/plan/scenarios/solved-mark.ts';
 import { orNothing } from '../../runner/submission/or-nothing.ts';
 import { TOOL } from './workspace-files.ts';
 

@@ -6,7 +6,7 @@ import { build, type Plugin } from 'esbuild';
 import { LabsError } from '../../base/errors.ts';
 import { realPath, shownPath } from '../../base/paths.ts';
 import { printNotes } from '../../base/print-notes.ts';
-import { SOLVED_MARK } from '../../plan/scenarios/solved-mark.ts';
+import { SOLVED_MARK } from '../../round/plan/scenarios/solved-mark.ts';
 import { orNothing } from '../../runner/submission/or-nothing.ts';
 import { picturesOf } from './pictures-of.ts';
 

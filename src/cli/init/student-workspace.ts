@@ -7,7 +7,7 @@ import { isOutside, realPath, shownPath } from '../../base/paths.ts';
 import { readJsonText } from '../../base/read-input.ts';
 import { findCourse, UNNAMED_COURSE } from '../../labs/courses/registry.ts';
 import { courseOf, findLabTree, type LabTree } from '../../languages/go/build/go-target.ts';
-import { STAFF_ONLY } from '../../plan/scenarios/load-labs.ts';
+import { STAFF_ONLY } from '../../round/plan/scenarios/load-labs.ts';
 import { CONFIG_NAME } from '../../runner/config/config-name.ts';
 import { parseJson } from '../../runner/config/parse-json.ts';
 import type { Language } from '../../sdk/lab.ts';

@@ -8,7 +8,7 @@ import { shellWord } from '../../base/shell-word.ts';
 import { temporaryFolder } from '../../base/temporary-folder.ts';
 import { type Course, testsOf } from '../../labs/courses/course.ts';
 import { findCourse } from '../../labs/courses/registry.ts';
-import { solvedMark } from '../../plan/scenarios/solved-mark.ts';
+import { solvedMark } from '../../round/plan/scenarios/solved-mark.ts';
 import { CONFIG_NAME } from '../../runner/config/config-name.ts';
 import { languagesOf } from '../../runner/submission/languages.ts';
 import type { Language } from '../../sdk/lab.ts';

@@ -1,8 +1,8 @@
 import { printNotes } from '../../base/print-notes.ts';
 import { wrapText } from '../../base/wrap-text.ts';
-import { makePlan } from '../../plan/make-plan.ts';
-import type { ConfigOptions } from '../../plan/options.ts';
-import type { PlannedTest } from '../../plan/plan.ts';
+import { makePlan } from '../../round/plan/make-plan.ts';
+import type { ConfigOptions } from '../../round/plan/options.ts';
+import type { PlannedTest } from '../../round/plan/plan.ts';
 import { searchesFor } from '../../runner/execution/search/search-runs.ts';
 import { isSearch, partOf } from '../../testkit/lab-test/lab-test.ts';
 import { writeText } from '../lay-out-console.ts';

@@ -1,5 +1,5 @@
 import { type Command, Option } from 'commander';
-import { logViewOf } from '../../plan/log-view-of.ts';
+import { logViewOf } from '../../round/plan/log-view-of.ts';
 
 /** Adds `--verbose`, and the filters, each of which implies it. A wrong filter is refused before anything is built. */
 export function addLogOptions(command: Command): Command {

@@ -1,5 +1,5 @@
 import { Command } from 'commander';
-import type { TestOptions } from '../../plan/options.ts';
+import type { TestOptions } from '../../round/plan/options.ts';
 import { noteIdleOptions } from '../idle-options.ts';
 import { addRunOptions, idleSuite, TOKEN_HELP } from '../run-tests/test-command.ts';
 

@@ -1,5 +1,5 @@
 import { LabsError } from '../../base/errors.ts';
-import type { Plan } from '../../plan/plan.ts';
+import type { Plan } from '../../round/plan/plan.ts';
 import { type RoundTools, TestRound } from '../../round/test-round.ts';
 import { isolationIn } from '../../runner/execution/isolation.ts';
 import type { ProcessIsolation } from '../../runner/execution/messages.ts';
@@ -53,7 +53,7 @@ export async function isolationOf({ settings, workspace: { config } }: Plan): Pr
   if (settings.inspect !== undefined) {
     throw new LabsError('bad-option', '--inspect cannot debug servers in a sandbox', { hint: 'use --host vm' });
   }
-  const { askForSandbox } = await import('../../plan/ask-for-sandbox.ts');
+  const { askForSandbox } = await import('../../round/plan/ask-for-sandbox.ts');
   const found = askForSandbox();
   const sandbox = settings.allowsWeakerSandbox
     ? await (await import('../with-run-users.ts')).withRunUsers(found, config, settings.reports)

@@ -1,7 +1,6 @@
 import chalk from 'chalk';
 import { groupBy, groupsOf, uniqueBy } from '../../base/group-by.ts';
 import { wrapText } from '../../base/wrap-text.ts';
-import type { Style } from '../../plan/plan-reports.ts';
 import type { Closing } from '../../report/closing-lines.ts';
 import { makeDocument, type ReportDocument, type RunContext } from '../../report/document.ts';
 import { closingText, partHeading } from '../../report/formats/list.ts';
@@ -11,6 +10,7 @@ import { type Terminal, testLine } from '../../report/test-line.ts';
 import { plannedName } from '../../report/test-name.ts';
 import { outcomesOfPart } from '../../report/test-outcome.ts';
 import { verdictLines } from '../../report/verdict-lines.ts';
+import type { Style } from '../../round/plan/plan-reports.ts';
 import type { RunningTest } from '../../runner/execution/run-progress.ts';
 import type { Schedule } from '../../runner/execution/schedule/schedule.ts';
 import { tokenOf } from '../../runner/execution/token.ts';

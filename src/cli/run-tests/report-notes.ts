@@ -1,8 +1,8 @@
 import { listIds } from '../../base/first-names.ts';
 import { isInSuite, testsOf } from '../../labs/courses/course.ts';
-import { type Plan, searchesWhileIdle } from '../../plan/plan.ts';
 import type { ReportDocument } from '../../report/document.ts';
 import { verdictLines } from '../../report/verdict-lines.ts';
+import { type Plan, searchesWhileIdle } from '../../round/plan/plan.ts';
 import type { LoadedConfig } from '../../runner/config/load-config.ts';
 import { loweredLimits } from '../../runner/config/schema.ts';
 import type { FinishedRun } from '../../runner/verdict/run-result.ts';

@@ -4,7 +4,7 @@ import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
 import { BUNDLE_NAME } from '../../languages/typescript/build/bundle-source-map.ts';
 import { VmHost } from '../../languages/typescript/vm-host.ts';
-import { runsOf } from '../../plan/plan.ts';
+import { runsOf } from '../../round/plan/plan.ts';
 import type { RoundListener, TestRound } from '../../round/test-round.ts';
 import { type Player, playTest } from '../../runner/execution/play-test.ts';
 import { ScheduledRuns } from '../../runner/execution/schedule/scheduled-runs.ts';

@@ -1,6 +1,6 @@
 import { Command, Option } from 'commander';
 import type { HintLevel } from '../../failures/explain/hint-for.ts';
-import type { ConfigOptions, TestOptions } from '../../plan/options.ts';
+import type { ConfigOptions, TestOptions } from '../../round/plan/options.ts';
 import { addConfigOptions, addHandoutOptions, addSuiteOptions } from '../config-options.ts';
 import { addHostOption } from '../host-option.ts';
 import { allIdle, noteIdleOptions } from '../idle-options.ts';

@@ -7,14 +7,14 @@ import { shownPath } from '../../base/paths.ts';
 import { noteNoEffect, printNotes } from '../../base/print-notes.ts';
 import { suggest } from '../../base/suggest.ts';
 import { installedGo } from '../../class/executors/go-release.ts';
-import { parseCount, parseJobs } from '../../plan/parse-count.ts';
 import { progressPrinter } from '../../report/with-progress.ts';
+import { parseCount, parseJobs } from '../../round/plan/parse-count.ts';
+import { type Check, type CheckedLab, type CheckOptions, checkOwnLab } from '../../round/selfcheck/check-own-lab.ts';
+import { describeShortcut, SHORTCUT_IDS, SHORTCUTS } from '../../round/selfcheck/check-shortcuts.ts';
+import { readLabBugs } from '../../round/selfcheck/read-lab-bugs.ts';
 import type { LoadedConfig } from '../../runner/config/load-config.ts';
 import { folderFor, LANGUAGE_NAMES, languagesOf } from '../../runner/submission/languages.ts';
 import type { Language } from '../../sdk/lab.ts';
-import { type Check, type CheckedLab, type CheckOptions, checkOwnLab } from '../../selfcheck/check-own-lab.ts';
-import { describeShortcut, SHORTCUT_IDS, SHORTCUTS } from '../../selfcheck/check-shortcuts.ts';
-import { readLabBugs } from '../../selfcheck/read-lab-bugs.ts';
 import type { SelfcheckCommandOptions } from './options.ts';
 
 /** Runs `labs selfcheck` for the labs of a config, and returns the exit code. @param ids of bugs and shortcuts; none: everything. */

@@ -5,26 +5,31 @@ import { packagePath } from '../../base/package-path.ts';
 import { noteNoEffect } from '../../base/print-notes.ts';
 import { referencePath } from '../../base/reference-path.ts';
 import { suggest } from '../../base/suggest.ts';
-import { loadSystemBugs } from '../../compare/system-bug.ts';
 import type { Variation } from '../../harness/variation.ts';
 import { type Course, testsOf } from '../../labs/courses/course.ts';
 import { RAFT_ENTRY } from '../../labs/raft/entry.ts';
-import { openConfig } from '../../plan/open-config.ts';
-import { parseCount, parseJobs } from '../../plan/parse-count.ts';
+import { loadSystemBugs } from '../../lectures/compare/system-bug.ts';
+import { openConfig } from '../../round/plan/open-config.ts';
+import { parseCount, parseJobs } from '../../round/plan/parse-count.ts';
+import { describeRun } from '../../round/selfcheck/check-own-lab.ts';
+import { checkShortcuts, describeShortcut, SHORTCUTS, SURVEY_SEED } from '../../round/selfcheck/check-shortcuts.ts';
+import {
+  isSound,
+  type ReferenceReport,
+  type SelfcheckDocument,
+  selfcheckDocument,
+} from '../../round/selfcheck/document.ts';
+import { loadReference } from '../../round/selfcheck/load-reference.ts';
+import { selfcheckPage } from '../../round/selfcheck/page.ts';
+import { bugsOf, type LabBug } from '../../round/selfcheck/planted-bug.ts';
+import { type BugEntry, checkBug, loadSolution } from '../../round/selfcheck/selfcheck.ts';
+import type { Variant } from '../../round/selfcheck/variant.ts';
 import { type LoadedConfig, loadConfig } from '../../runner/config/load-config.ts';
 import { partsCalled } from '../../runner/config/names.ts';
 import { planRuns } from '../../runner/execution/plan.ts';
 import { runPlan } from '../../runner/execution/run-plan.ts';
 import type { LoadOptions } from '../../runner/submission/submission.ts';
 import type { PlannedRun } from '../../runner/verdict/run-result.ts';
-import { describeRun } from '../../selfcheck/check-own-lab.ts';
-import { checkShortcuts, describeShortcut, SHORTCUTS, SURVEY_SEED } from '../../selfcheck/check-shortcuts.ts';
-import { isSound, type ReferenceReport, type SelfcheckDocument, selfcheckDocument } from '../../selfcheck/document.ts';
-import { loadReference } from '../../selfcheck/load-reference.ts';
-import { selfcheckPage } from '../../selfcheck/page.ts';
-import { bugsOf, type LabBug } from '../../selfcheck/planted-bug.ts';
-import { type BugEntry, checkBug, loadSolution } from '../../selfcheck/selfcheck.ts';
-import type { Variant } from '../../selfcheck/variant.ts';
 import { checkOutput, writeOutput } from '../output-file.ts';
 import { checkOwnLabs } from './check-own-labs.ts';
 import type { SelfcheckCommandOptions } from './options.ts';

@@ -12,9 +12,9 @@ import { QueueWorker } from '../../class/queue/queue-worker.ts';
 import { REASON_CHARS_MAX, type UnitJob } from '../../class/queue/unit-job.ts';
 import type { Unit } from '../../class/record/units.ts';
 import { chooseMachine } from '../../languages/go/build/go-test/machines.ts';
-import { machineFor } from '../../plan/machine-for.ts';
-import { machineWithClock } from '../../plan/open-config.ts';
-import { parseJobs } from '../../plan/parse-count.ts';
+import { machineFor } from '../../round/plan/machine-for.ts';
+import { machineWithClock } from '../../round/plan/open-config.ts';
+import { parseJobs } from '../../round/plan/parse-count.ts';
 import { requireIsolation } from '../../runner/execution/isolation.ts';
 import { warnOfOldNode } from '../node-support.ts';
 

@@ -1,7 +1,7 @@
 import { known } from '../../base/assert.ts';
-import type { LectureSystem } from '../../compare/system.ts';
-import { addPeers, type BitcoinSettings, BLOCK_INTERVAL_MS, bitcoin } from '../../compare/systems/bitcoin.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import type { LectureSystem } from '../compare/system.ts';
+import { addPeers, type BitcoinSettings, BLOCK_INTERVAL_MS, bitcoin } from '../compare/systems/bitcoin.ts';
 import type { Stage } from '../stage.ts';
 
 /** The lecture's people: Y buys a hamburger from Z, and perhaps from Q as well. Only Y has a coin at first. */

@@ -1,5 +1,5 @@
 import { known } from '../../base/assert.ts';
-import { rack, threeRegions } from '../../compare/topology.ts';
+import { rack, threeRegions } from '../compare/topology.ts';
 import { askedAbout, inFile } from '../question.ts';
 import type { Stage } from '../stage.ts';
 import { blocks, chainOf, nameParties, people, peopleWith, showBlock } from './people.ts';

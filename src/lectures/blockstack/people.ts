@@ -1,7 +1,7 @@
 import { known } from '../../base/assert.ts';
-import type { LectureSystem } from '../../compare/system.ts';
-import { addBlockstack, blockstack } from '../../compare/systems/blockstack.ts';
 import { blocks } from '../bitcoin/people.ts';
+import type { LectureSystem } from '../compare/system.ts';
+import { addBlockstack, blockstack } from '../compare/systems/blockstack.ts';
 import type { Stage } from '../stage.ts';
 
 const USERS = ['alice', 'bob', 'mallory'] as const;

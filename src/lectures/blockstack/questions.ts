@@ -1,4 +1,4 @@
-import { threeRegions } from '../../compare/topology.ts';
+import { threeRegions } from '../compare/topology.ts';
 import { askedAbout, inFile, type RuleOff } from '../question.ts';
 import { allTrustMallory, ask, bobWrites, malloryWrites, ownersOf, people, seenByMallory, settle } from './people.ts';
 

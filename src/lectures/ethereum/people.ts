@@ -1,6 +1,6 @@
-import type { DeployedLectureSystem, LectureSystem } from '../../compare/system.ts';
-import { addFullNodes, addWallet, type EthereumSettings } from '../../compare/systems/ethereum.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import type { DeployedLectureSystem, LectureSystem } from '../compare/system.ts';
+import { addFullNodes, addWallet, type EthereumSettings } from '../compare/systems/ethereum.ts';
 import type { Stage } from '../stage.ts';
 
 /** The people of lecture 19. Q cheats, and has a friend who mines. */

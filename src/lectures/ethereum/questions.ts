@@ -1,5 +1,5 @@
 import { known } from '../../base/assert.ts';
-import { threeRegions } from '../../compare/topology.ts';
+import { threeRegions } from '../compare/topology.ts';
 import { askedAbout, inFile } from '../question.ts';
 import { blocks, company, Person, paidOf, people, peopleWith, viewOf } from './people.ts';
 

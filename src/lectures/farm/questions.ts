@@ -1,7 +1,7 @@
 import { known } from '../../base/assert.ts';
-import { farm } from '../../compare/systems/farm.ts';
-import { rack } from '../../compare/topology.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import { farm } from '../compare/systems/farm.ts';
+import { rack } from '../compare/topology.ts';
 import { ManualTransaction } from '../manual-transaction.ts';
 import { askedAbout, inFile } from '../question.ts';
 import type { Stage } from '../stage.ts';

@@ -1,6 +1,6 @@
-import { frangipani } from '../../compare/systems/frangipani.ts';
-import { datacenter, rack } from '../../compare/topology.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import { frangipani } from '../compare/systems/frangipani.ts';
+import { datacenter, rack } from '../compare/topology.ts';
 import { askedAbout, inFile, type RuleOff } from '../question.ts';
 import type { Stage } from '../stage.ts';
 

@@ -1,8 +1,8 @@
-import type { LectureSystem } from '../../compare/system.ts';
-import { gfs } from '../../compare/systems/gfs.ts';
-import { datacenter, rack } from '../../compare/topology.ts';
 import { clock } from '../../harness/faults/node-faults.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import type { LectureSystem } from '../compare/system.ts';
+import { gfs } from '../compare/systems/gfs.ts';
+import { datacenter, rack } from '../compare/topology.ts';
 import { askedAbout, inFile } from '../question.ts';
 import type { Stage } from '../stage.ts';
 

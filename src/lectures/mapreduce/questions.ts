@@ -1,4 +1,4 @@
-import { rack } from '../../compare/topology.ts';
+import { rack } from '../compare/topology.ts';
 import { askedAbout, inFile } from '../question.ts';
 import { firstReducer, outputOf, runJob, slowDown, wordCountWith } from './word-count.ts';
 

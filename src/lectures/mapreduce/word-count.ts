@@ -1,6 +1,6 @@
-import type { LectureSystem } from '../../compare/system.ts';
 import { SERVER } from '../../harness/machine/machine.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import type { LectureSystem } from '../compare/system.ts';
 import type { Stage } from '../stage.ts';
 
 /** Number of words in the whole input. */

@@ -1,6 +1,6 @@
-import { memcache, memcacheWith } from '../../compare/systems/memcache.ts';
-import { threeRegions } from '../../compare/topology.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import { memcache, memcacheWith } from '../compare/systems/memcache.ts';
+import { threeRegions } from '../compare/topology.ts';
 import { askedAbout, inFile } from '../question.ts';
 import { countersOf, nameEurope, nameParties, queriesOf, storeV1, valueOfK } from './cast.ts';
 

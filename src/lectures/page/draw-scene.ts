@@ -1,6 +1,6 @@
-import { timeText } from '../../compare/figures.ts';
-import { drawChain } from '../../compare/page/draw-chain.ts';
 import { html, type Markup } from '../../report/pages/markup.ts';
+import { timeText } from '../compare/figures.ts';
+import { drawChain } from '../compare/page/draw-chain.ts';
 import { type Lane, type Row, type Scene, wordsOf } from '../scene/scene.ts';
 import { CHAR_WIDTH, charsIn, cut, LINE_HEIGHT, ROW_HEIGHT, WIDTH, wrapped } from './geometry.ts';
 

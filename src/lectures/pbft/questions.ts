@@ -1,6 +1,6 @@
-import { pbft } from '../../compare/systems/pbft.ts';
-import { rack } from '../../compare/topology.ts';
 import { within } from '../../testkit/lab-test/within.ts';
+import { pbft } from '../compare/systems/pbft.ts';
+import { rack } from '../compare/topology.ts';
 import { askedAbout, inFile } from '../question.ts';
 import { castOf, corrupt, inspect, SUSPECTED_MS, tellTwoExplanations } from './cast.ts';
 

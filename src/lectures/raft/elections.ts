@@ -1,5 +1,5 @@
 import { known } from '../../base/assert.ts';
-import { oneMillisecond } from '../../compare/topology.ts';
+import { oneMillisecond } from '../compare/topology.ts';
 import { askedAbout } from '../question.ts';
 import { Group, HEARTBEATS_MS } from './group.ts';
 import { changedRaft, raftWith } from './raft-with.ts';

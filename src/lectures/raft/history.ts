@@ -1,6 +1,6 @@
-import { checkClaim } from '../../compare/claims.ts';
-import type { Measured } from '../../compare/measurements.ts';
-import type { DeployedLectureSystem, LectureSystem } from '../../compare/system.ts';
+import { checkClaim } from '../compare/claims.ts';
+import type { Measured } from '../compare/measurements.ts';
+import type { DeployedLectureSystem, LectureSystem } from '../compare/system.ts';
 import type { Stage } from '../stage.ts';
 import { Group } from './group.ts';
 

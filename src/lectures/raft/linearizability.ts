@@ -1,4 +1,4 @@
-import { oneMillisecond } from '../../compare/topology.ts';
+import { oneMillisecond } from '../compare/topology.ts';
 import { askedAbout } from '../question.ts';
 import { Group, HEARTBEATS_MS } from './group.ts';
 import { History, judgedAt } from './history.ts';

@@ -1,4 +1,4 @@
-import { oneMillisecond } from '../../compare/topology.ts';
+import { oneMillisecond } from '../compare/topology.ts';
 import { askedAbout } from '../question.ts';
 import { Group } from './group.ts';
 import { changedRaft, type Logs, onLogs, raftWith } from './raft-with.ts';

@@ -1,5 +1,5 @@
-import { oneMillisecond } from '../../compare/topology.ts';
 import { SERVER, STORAGE } from '../../harness/machine/machine.ts';
+import { oneMillisecond } from '../compare/topology.ts';
 import { askedAbout } from '../question.ts';
 import type { Stage } from '../stage.ts';
 import { Group, HEARTBEATS_MS } from './group.ts';

@@ -1,6 +1,6 @@
-import type { LectureSystem } from '../../compare/system.ts';
 import type { Machine } from '../../harness/machine/machine.ts';
 import type { SourcePatch } from '../../runner/submission/source-patch.ts';
+import type { LectureSystem } from '../compare/system.ts';
 import type { Question } from '../question.ts';
 
 /** Name of a server → the terms of its entries. */

@@ -1,7 +1,7 @@
-import { ray } from '../../compare/systems/ray.ts';
-import { rack } from '../../compare/topology.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { within } from '../../testkit/lab-test/within.ts';
+import { ray } from '../compare/systems/ray.ts';
+import { rack } from '../compare/topology.ts';
 import { askedAbout, inFile } from '../question.ts';
 import type { Stage } from '../stage.ts';
 

@@ -1,7 +1,7 @@
-import { crawler } from '../../compare/systems/crawler.ts';
-import { atMostOnce, bestEffort, slowServer } from '../../compare/systems/rpc.ts';
-import { rack, threeRegions } from '../../compare/topology.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import { crawler } from '../compare/systems/crawler.ts';
+import { atMostOnce, bestEffort, slowServer } from '../compare/systems/rpc.ts';
+import { rack, threeRegions } from '../compare/topology.ts';
 import { askedAbout, inFile } from '../question.ts';
 import type { Stage } from '../stage.ts';
 import { recordsIn } from './records-in.ts';

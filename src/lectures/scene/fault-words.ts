@@ -1,5 +1,5 @@
-import { timeText } from '../../compare/figures.ts';
 import type { AnyFault } from '../../harness/faults/registry.ts';
+import { timeText } from '../compare/figures.ts';
 
 /**
  * A fault of the network or of a clock, with the names of the lanes. Undefined for crashes and restarts, which have rows

@@ -1,4 +1,4 @@
-import type { BlockTree } from '../../compare/block-tree.ts';
+import type { BlockTree } from '../compare/block-tree.ts';
 
 /** A run as a lecturer draws it: a lane for each party, and one row for each thing that happens. */
 export interface Scene {

@@ -1,8 +1,8 @@
 import { known } from '../../base/assert.ts';
-import { timeText } from '../../compare/figures.ts';
-import { spanner, spannerWith } from '../../compare/systems/spanner.ts';
-import { datacenter, rack, threeRegions } from '../../compare/topology.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import { timeText } from '../compare/figures.ts';
+import { spanner, spannerWith } from '../compare/systems/spanner.ts';
+import { datacenter, rack, threeRegions } from '../compare/topology.ts';
 import { ManualTransaction } from '../manual-transaction.ts';
 import { askedAbout, inFile } from '../question.ts';
 import type { Stage } from '../stage.ts';

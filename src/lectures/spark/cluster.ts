@@ -1,5 +1,5 @@
-import { timeText } from '../../compare/figures.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import { timeText } from '../compare/figures.ts';
 import { plain } from '../scene/call-words.ts';
 import type { Stage } from '../stage.ts';
 

@@ -1,6 +1,6 @@
-import { spark } from '../../compare/systems/spark.ts';
-import { datacenter } from '../../compare/topology.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import { spark } from '../compare/systems/spark.ts';
+import { datacenter } from '../compare/topology.ts';
 import { askedAbout, inFile } from '../question.ts';
 import { counted, driverOf, LINES, linksIn, pointsIn, run, tasksOf } from './cluster.ts';
 

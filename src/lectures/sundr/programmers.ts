@@ -1,7 +1,7 @@
-import type { LectureSystem } from '../../compare/system.ts';
-import { addUsers, type SundrUser, sundr } from '../../compare/systems/sundr.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Step } from '../../sdk/baseline.ts';
+import type { LectureSystem } from '../compare/system.ts';
+import { addUsers, type SundrUser, sundr } from '../compare/systems/sundr.ts';
 import type { Stage } from '../stage.ts';
 
 /** The lecture's programmers, who develop a simple O/S. Each owns the files that he or she has made. */

@@ -1,5 +1,5 @@
 import { known } from '../../base/assert.ts';
-import { threeRegions } from '../../compare/topology.ts';
+import { threeRegions } from '../compare/topology.ts';
 import { askedAbout, inFile, type RuleOff } from '../question.ts';
 import type { Stage } from '../stage.ts';
 import {

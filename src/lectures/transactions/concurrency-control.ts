@@ -1,5 +1,5 @@
-import { twoPhaseCommit, twoPhaseCommitWith } from '../../compare/systems/two-phase-commit.ts';
-import { datacenter } from '../../compare/topology.ts';
+import { twoPhaseCommit, twoPhaseCommitWith } from '../compare/systems/two-phase-commit.ts';
+import { datacenter } from '../compare/topology.ts';
 import { ManualTransaction } from '../manual-transaction.ts';
 import { askedAbout, inFile } from '../question.ts';
 import { audit, BANK, inWords, openAccounts, SETTLED_MS, TRANSFER, untilPrepared } from './cast.ts';

@@ -1,6 +1,6 @@
-import { guestOnVmFt, vmFt } from '../../compare/systems/vm-ft.ts';
-import { rack } from '../../compare/topology.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import { guestOnVmFt, vmFt } from '../compare/systems/vm-ft.ts';
+import { rack } from '../compare/topology.ts';
 import { askedAbout, inFile } from '../question.ts';
 import { recordsIn } from '../rpc/records-in.ts';
 import type { Stage } from '../stage.ts';

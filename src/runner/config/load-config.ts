@@ -53,7 +53,7 @@ export interface LoadedConfig extends Omit<Config, 'course' | 'handout' | 'labs'
   submissionFolder: string;
   /** Sentences about keys and names in the file that do not do what they say. Commands print them. */
   warnings: string[];
-  /** The files of the config's labs, those whose scenarios a command has added (`src/plan/scenarios`), and those of a submission, which do not count. */
+  /** The files of the config's labs, those whose scenarios a command has added (`src/round/plan/scenarios`), and those of a submission, which do not count. */
   scenarioFiles?: readonly LoadedScenarios[];
   submittedScenarios?: readonly string[];
   /** For each other file of scenarios that is left out, the reason as a clause. */

@@ -1,8 +1,8 @@
 import * as z from 'zod';
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
-import { loadSystemBugs } from '../../compare/system-bug.ts';
 import { isAnsweredWithoutRule } from '../../lectures/answer.ts';
+import { loadSystemBugs } from '../../lectures/compare/system-bug.ts';
 import { ruleOffOf } from '../../lectures/play-question.ts';
 import type { Question, RuleOff } from '../../lectures/question.ts';
 import { nameOf } from '../../lectures/question.ts';

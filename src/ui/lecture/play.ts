@@ -1,5 +1,5 @@
 import { known } from '../../base/assert.ts';
-import { loadSystemBugs } from '../../compare/system-bug.ts';
+import { loadSystemBugs } from '../../lectures/compare/system-bug.ts';
 import { drawScene } from '../../lectures/page/draw-scene.ts';
 import { pageOf } from '../../lectures/page/page-of.ts';
 import { type RecordedQuestion, recordQuestion, ruleOffOf } from '../../lectures/play-question.ts';

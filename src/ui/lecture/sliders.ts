@@ -1,4 +1,4 @@
-import type { LectureSystem, System } from '../../compare/system.ts';
+import type { LectureSystem, System } from '../../lectures/compare/system.ts';
 import type { Question, RuleOff } from '../../lectures/question.ts';
 import type { PlayRequest, Slider } from '../../report/pages/lecture-data.ts';
 

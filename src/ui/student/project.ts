@@ -1,7 +1,7 @@
 import type { Explainer } from '../../failures/explain/explainer.ts';
-import type { NotBegun } from '../../plan/not-begun.ts';
 import type { Cause } from '../../report/causes.ts';
 import type { ReportDocument } from '../../report/document.ts';
+import type { NotBegun } from '../../round/plan/not-begun.ts';
 import type { LoadedConfig } from '../../runner/config/load-config.ts';
 import type { ReplayContext } from '../../runner/execution/replay-line.ts';
 import type { ResultCache } from '../../runner/execution/result-cache.ts';

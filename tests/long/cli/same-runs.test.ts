@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { runsOf } from '../../../src/plan/plan.ts';
+import { runsOf } from '../../../src/round/plan/plan.ts';
 import { isVaried } from '../../../src/runner/verdict/run-result.ts';
 import { handout2026 } from '../../go/handout-2026.ts';
 import { hasGo } from '../../go/has-go.ts';
-import { expectSameRuns, PARTS, planOf } from '../../unit/plan/same-runs.ts';
+import { expectSameRuns, PARTS, planOf } from '../../unit/round/plan/same-runs.ts';
 
 describe.skipIf(!hasGo())('in Go', () => {
   test.each([{}, { seeds: 4 }])('labs test, ci and grade have the same runs with the config %j', (keys) => {

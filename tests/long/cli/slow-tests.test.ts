@@ -5,7 +5,7 @@ import { HAS_TERMINAL, inTerminal } from '../../cli/in-terminal.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { planted } from '../failures/explain-bug.ts';
-import { IN_TYPESCRIPT } from '../selfcheck/planted-bugs/bugs.ts';
+import { IN_TYPESCRIPT } from '../round/selfcheck/planted-bugs/bugs.ts';
 
 /** Presses Ctrl-C once the spinner names the test, and returns the last screen as one line. */
 async function interrupted(id: string, options: string, cwd: string): Promise<string> {

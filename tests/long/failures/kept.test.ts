@@ -8,7 +8,7 @@ import { hasGo } from '../../go/has-go.ts';
 import { testOnlyPorts } from '../../go/only-ports.ts';
 import { useOwnCache } from '../../own-cache.ts';
 import { buggyReference, commitsOldTerms, inFile, votesTwice } from '../../scenario/search/buggy.ts';
-import { IN_TYPESCRIPT } from '../selfcheck/planted-bugs/bugs.ts';
+import { IN_TYPESCRIPT } from '../round/selfcheck/planted-bugs/bugs.ts';
 import { planted } from './explain-bug.ts';
 
 useOwnCache();

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { hasGo } from '../../go/has-go.ts';
-import { IN_GO, IN_TYPESCRIPT } from '../selfcheck/planted-bugs/bugs.ts';
+import { IN_GO, IN_TYPESCRIPT } from '../round/selfcheck/planted-bugs/bugs.ts';
 import { renamedLines } from './renamed-lines.ts';
 
 const BUGS = new Map([...IN_TYPESCRIPT, ...IN_GO]);

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
+import type { LabBug } from '../../../src/round/selfcheck/planted-bug.ts';
 import { findTest } from '../../../src/runner/config/names.ts';
-import type { LabBug } from '../../../src/selfcheck/planted-bug.ts';
 import { runReference } from '../../scenario/services/run-scenario.ts';
 
 type Patches = LabBug['patches'];

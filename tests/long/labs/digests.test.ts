@@ -7,7 +7,7 @@ import { folderWith, labs, reportedRuns } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { digestsFileOf, REFERENCES } from '../../references.ts';
 
-/** Only the first tests of each part run here, and fewer in Go, which is slower. `tests/long/selfcheck/correct-designs` plays them all. */
+/** Only the first tests of each part run here, and fewer in Go, which is slower. `tests/long/round/selfcheck/correct-designs` plays them all. */
 const TESTS_PER_PART = { labs: 4, go: 1 };
 
 for (const reference of REFERENCES.filter(({ name }) => name !== 'second-raft')) {

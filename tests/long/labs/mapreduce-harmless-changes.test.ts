@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { byCoursePages } from '../../by-course-pages.ts';
-import { runLab } from '../../unit/mapreduce/small-submission.ts';
+import { runLab } from '../../unit/labs/mapreduce/small-submission.ts';
 
 type Changes = Record<string, string>;
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { reExecution, sequentialEquivalence } from '../../../src/testkit/contract/mapreduce.ts';
 import { byCoursePages } from '../../by-course-pages.ts';
-import { runLab } from '../../unit/mapreduce/small-submission.ts';
+import { runLab } from '../../unit/labs/mapreduce/small-submission.ts';
 import { playExample } from '../testkit/observations/example.ts';
 
 /** The result of each test: `passed`, or the broken property. */

@@ -1,6 +1,6 @@
 // Changes of the references after which one group keeps all keys.
 
-import type { LabBug } from '../../../src/selfcheck/planted-bug.ts';
+import type { LabBug } from '../../../src/round/selfcheck/planted-bug.ts';
 
 export const STAYS_AT_FIRST_CONFIG: LabBug['patches'] = [
   { file: 'shardkv/clerk.ts', find: 'ctrler.query(-1)', replace: 'ctrler.query(1)' },

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { countText } from '../../../src/compare/figures.ts';
-import { PAPER_CLAIMS } from '../../../src/compare/papers/registry.ts';
-import { expectedText, type TriedClaim } from '../../../src/compare/papers/try-claim.ts';
+import { countText } from '../../../src/lectures/compare/figures.ts';
+import { PAPER_CLAIMS } from '../../../src/lectures/compare/papers/registry.ts';
+import { expectedText, type TriedClaim } from '../../../src/lectures/compare/papers/try-claim.ts';
 import { labs } from '../../cli/in-process.ts';
 
 const PAGE = packagePath('reference', 'systems', 'README.md');

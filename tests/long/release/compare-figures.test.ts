@@ -2,11 +2,11 @@ import { expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { findConditions, findSystem } from '../../../src/cli/compare/compare-choice.ts';
 import { runOnSeeds } from '../../../src/cli/compare/compare-systems.ts';
-import type { ComparedSystem } from '../../../src/compare/comparison.ts';
-import { comparisonTable } from '../../../src/compare/page/verdict-table.ts';
-import { planOf, type RunPlan } from '../../../src/compare/run-plan.ts';
-import { sweepSystem } from '../../../src/compare/sweep.ts';
-import { SYSTEMS } from '../../../src/compare/systems/registry.ts';
+import type { ComparedSystem } from '../../../src/lectures/compare/comparison.ts';
+import { comparisonTable } from '../../../src/lectures/compare/page/verdict-table.ts';
+import { planOf, type RunPlan } from '../../../src/lectures/compare/run-plan.ts';
+import { sweepSystem } from '../../../src/lectures/compare/sweep.ts';
+import { SYSTEMS } from '../../../src/lectures/compare/systems/registry.ts';
 import { loadConfig } from '../../../src/runner/config/load-config.ts';
 
 const config = loadConfig(packagePath());

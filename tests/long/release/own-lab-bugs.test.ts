@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { readLabBugs } from '../../../src/selfcheck/read-lab-bugs.ts';
+import { readLabBugs } from '../../../src/round/selfcheck/read-lab-bugs.ts';
 import { folderWith, labs } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
 

@@ -1,6 +1,6 @@
 import { test } from 'vitest';
 import { SYSTEM_BUGS } from '../../../reference/planted-bugs/systems/index.ts';
-import { expectFound, expectKeptWithout, FIRST_OF_SYSTEM } from '../compare/planted-bug.ts';
+import { expectFound, expectKeptWithout, FIRST_OF_SYSTEM } from '../lectures/compare/planted-bug.ts';
 
 for (const bug of SYSTEM_BUGS) {
   const isFirst = FIRST_OF_SYSTEM.has(bug);

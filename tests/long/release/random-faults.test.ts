@@ -1,5 +1,5 @@
 import { describe, test } from 'vitest';
-import { expectUnnoticed, SEEN_AS_ONE } from '../compare/random-faults.ts';
+import { expectUnnoticed, SEEN_AS_ONE } from '../lectures/compare/random-faults.ts';
 
 /** With the first seed, a server misses that it was given up and taken back. */
 const SEEDS = Array.from({ length: 30 }, (_, i) => 6862 + i);

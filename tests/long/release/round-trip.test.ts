@@ -8,7 +8,7 @@ import { hasGo } from '../../go/has-go.ts';
 import { useOwnCache } from '../../own-cache.ts';
 import { checkProperty } from '../../property.ts';
 import { type BuggySolution, courseOf, planted } from '../failures/explain-bug.ts';
-import { IN_GO, IN_TYPESCRIPT } from '../selfcheck/planted-bugs/bugs.ts';
+import { IN_GO, IN_TYPESCRIPT } from '../round/selfcheck/planted-bugs/bugs.ts';
 
 useOwnCache();
 beforeEach(() => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
 import { definedTest, definedTests } from '../../../src/labs/registry.ts';
-import type { LabBug } from '../../../src/selfcheck/planted-bug.ts';
+import type { LabBug } from '../../../src/round/selfcheck/planted-bug.ts';
 import { runReference } from '../../scenario/services/run-scenario.ts';
 import { ONLY_STORES_CONFIGS, STAYS_AT_FIRST_CONFIG } from '../labs/unsharded.ts';
 

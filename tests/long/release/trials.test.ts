@@ -1,5 +1,5 @@
 import { describe, test } from 'vitest';
-import { expectKept, plansBorneBy, TRIALS } from '../compare/trials.ts';
+import { expectKept, plansBorneBy, TRIALS } from '../lectures/compare/trials.ts';
 
 describe.each(TRIALS.map((trial) => [trial.system.id, trial] as const))('%s keeps its promises', (_, trial) => {
   const plans = plansBorneBy(trial.system);

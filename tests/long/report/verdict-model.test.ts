@@ -3,14 +3,14 @@ import { expect } from 'vitest';
 import { known } from '../../../src/base/assert.ts';
 import { groupBy } from '../../../src/base/group-by.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { makePlan } from '../../../src/plan/make-plan.ts';
-import { runContext } from '../../../src/plan/plan.ts';
 import { causesOf } from '../../../src/report/causes.ts';
 import { makeDocument } from '../../../src/report/document.ts';
 import { judge } from '../../../src/report/judgement.ts';
 import { surplusNotes } from '../../../src/report/surplus-notes.ts';
 import { outcomesOf } from '../../../src/report/test-outcome.ts';
 import { verdictLines } from '../../../src/report/verdict-lines.ts';
+import { makePlan } from '../../../src/round/plan/make-plan.ts';
+import { runContext } from '../../../src/round/plan/plan.ts';
 import type { ScheduleRules } from '../../../src/runner/execution/schedule/rules.ts';
 import { schedule } from '../../../src/runner/execution/schedule/schedule.ts';
 import {

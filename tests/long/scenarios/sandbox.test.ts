@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { RAFT_ENTRY } from '../../../src/labs/raft/entry.ts';
-import { loadScenarioFiles } from '../../../src/plan/scenarios/load-files.ts';
+import { loadScenarioFiles } from '../../../src/round/plan/scenarios/load-files.ts';
 import { TestRunner } from '../../../src/runner/execution/test-runner.ts';
 import { findSubmission } from '../../../src/runner/submission/find-submission.ts';
 import { CHILD_SCRIPT } from '../../../src/scenarios/realms/turns.ts';

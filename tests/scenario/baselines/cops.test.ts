@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { shardOf } from '../../../reference/systems/shared/shard-of.ts';
-import type { System } from '../../../src/compare/system.ts';
-import { copsGt, eventual } from '../../../src/compare/systems/cops.ts';
 import type { SimNode } from '../../../src/harness/nodes/sim-node.ts';
+import type { System } from '../../../src/lectures/compare/system.ts';
+import { copsGt, eventual } from '../../../src/lectures/compare/systems/cops.ts';
 import { onStage, type Stage } from '../../../src/lectures/stage.ts';
 
 const serverOf = ({ world, deployment }: Stage, site: string, shard: number) =>

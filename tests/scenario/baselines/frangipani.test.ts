@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { fileSystemModel } from '../../../src/checker/file-system-model.ts';
-import { frangipani } from '../../../src/compare/systems/frangipani.ts';
-import { datacenter } from '../../../src/compare/topology.ts';
 import type { SimNode } from '../../../src/harness/nodes/sim-node.ts';
+import { frangipani } from '../../../src/lectures/compare/systems/frangipani.ts';
+import { datacenter } from '../../../src/lectures/compare/topology.ts';
 import { onStage } from '../../../src/lectures/stage.ts';
 
 test('a file of several blocks is what was written, also when its number belonged to another file before', async () => {

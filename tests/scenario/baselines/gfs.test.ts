@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { frame, recordsIn } from '../../../reference/systems/gfs/chunk.ts';
-import { gfs } from '../../../src/compare/systems/gfs.ts';
-import { datacenter } from '../../../src/compare/topology.ts';
+import { gfs } from '../../../src/lectures/compare/systems/gfs.ts';
+import { datacenter } from '../../../src/lectures/compare/topology.ts';
 import { onStage } from '../../../src/lectures/stage.ts';
 
 test('a reader finds records between padding, remains of others, and text that looks like a record', () => {

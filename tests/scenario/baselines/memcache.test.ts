@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { checkSettled } from '../../../src/compare/staleness.ts';
+import { checkSettled } from '../../../src/lectures/compare/staleness.ts';
 
 test('an old value is all right while clients write, and not afterwards or for its own writer', () => {
   const write = (client: number, value: string, at: number) => ({

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { ray } from '../../../src/compare/systems/ray.ts';
-import { rack } from '../../../src/compare/topology.ts';
+import { ray } from '../../../src/lectures/compare/systems/ray.ts';
+import { rack } from '../../../src/lectures/compare/topology.ts';
 import { onStage, type Stage } from '../../../src/lectures/stage.ts';
 
 const OPTIONS = { topology: rack, clients: 0 };

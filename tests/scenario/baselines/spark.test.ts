@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { gradientOf, minus, type Point, sum } from '../../../reference/systems/spark/logistic-regression.ts';
-import { spark } from '../../../src/compare/systems/spark.ts';
-import { datacenter } from '../../../src/compare/topology.ts';
+import { spark } from '../../../src/lectures/compare/systems/spark.ts';
+import { datacenter } from '../../../src/lectures/compare/topology.ts';
 import { linksIn, pointsIn, run } from '../../../src/lectures/spark/cluster.ts';
 import { onStage } from '../../../src/lectures/stage.ts';
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { victimOf } from '../../../reference/systems/two-phase-commit/deadlock.ts';
-import { twoPhaseCommit } from '../../../src/compare/systems/two-phase-commit.ts';
-import { datacenter } from '../../../src/compare/topology.ts';
 import type { CrashableEffect } from '../../../src/harness/step-effects.ts';
+import { twoPhaseCommit } from '../../../src/lectures/compare/systems/two-phase-commit.ts';
+import { datacenter } from '../../../src/lectures/compare/topology.ts';
 import { onStage } from '../../../src/lectures/stage.ts';
 import { audit, openAccounts, transferWithoutEnd } from '../../../src/lectures/transactions/cast.ts';
 

@@ -4,7 +4,7 @@ import { TESTS } from '../../../src/labs/registry.ts';
 import { bundleSubmission } from '../../../src/languages/typescript/build/bundle.ts';
 import { BUNDLE_NAME } from '../../../src/languages/typescript/build/bundle-source-map.ts';
 import { locateEntry } from '../../../src/languages/typescript/build/locate.ts';
-import type { LabBug } from '../../../src/selfcheck/planted-bug.ts';
+import type { LabBug } from '../../../src/round/selfcheck/planted-bug.ts';
 import type { LabTest } from '../../../src/testkit/lab-test/lab-test.ts';
 import type { Aspect } from '../../../src/testkit/lab-test/observed-run/observed-run.ts';
 import type { TestRun } from '../../../src/testkit/lab-test/test-run.ts';

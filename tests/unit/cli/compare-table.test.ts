@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { findConditions } from '../../../src/cli/compare/compare-choice.ts';
 import { tableRow } from '../../../src/cli/compare/compare-table.ts';
-import { planOf } from '../../../src/compare/run-plan.ts';
+import { planOf } from '../../../src/lectures/compare/run-plan.ts';
 
 const conditions = findConditions({ workload: 'read-heavy', topology: 'three-regions', faults: 'none' });
 const plan = planOf({ ...conditions, seed: 1, clients: 6, requests: 50 });

@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, readFileSync, renameSync, symlinkSync, unlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { runsOf } from '../../../src/plan/plan.ts';
-import { labTreeOf } from '../../../src/plan/workspace.ts';
+import { runsOf } from '../../../src/round/plan/plan.ts';
+import { labTreeOf } from '../../../src/round/plan/workspace.ts';
 import { findSubmission } from '../../../src/runner/submission/find-submission.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { handout2026 } from '../../go/handout-2026.ts';

@@ -7,7 +7,7 @@ import { hasOtherPackages } from '../../../src/cli/ci/base/lend-packages.ts';
 import { unrequiredPartsNote } from '../../../src/cli/ci/run-ci.ts';
 import { placeWorkspace } from '../../../src/cli/init/place-workspace.ts';
 import { workflowFor } from '../../../src/cli/init/workflow-for.ts';
-import { openWorkspace } from '../../../src/plan/workspace.ts';
+import { openWorkspace } from '../../../src/round/plan/workspace.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { plannedChange } from '../../pull-requests/planned-change.ts';
 import { commit, git, requiring } from '../../pull-requests/repository.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { logViewOf } from '../../../src/plan/log-view-of.ts';
 import { type LogView, namesNode, viewed } from '../../../src/report/log/log-view.ts';
+import { logViewOf } from '../../../src/round/plan/log-view-of.ts';
 import type { LogEntry } from '../../../src/testkit/lab-test/observed-run/log-entry.ts';
 
 /** Each character is a line, one millisecond after the last. `!` is a fault, and capitals are server 1's. */

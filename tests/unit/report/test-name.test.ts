@@ -2,10 +2,10 @@ import { stripVTControlCharacters } from 'node:util';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { createProgress } from '../../../src/cli/run-tests/progress.ts';
-import { makePlan } from '../../../src/plan/make-plan.ts';
-import { runContext } from '../../../src/plan/plan.ts';
 import { kindOf } from '../../../src/report/outcome-text.ts';
 import { testName } from '../../../src/report/test-name.ts';
+import { makePlan } from '../../../src/round/plan/make-plan.ts';
+import { runContext } from '../../../src/round/plan/plan.ts';
 import { schedule } from '../../../src/runner/execution/schedule/schedule.ts';
 import { OURS, originals, PIPE, playAll, runWith } from '../runner/execution/scheduled.ts';
 

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { loadScenarioFiles } from '../../../src/plan/scenarios/load-files.ts';
+import { loadScenarioFiles } from '../../../src/round/plan/scenarios/load-files.ts';
 import { folderWith } from '../../cli/labs.ts';
 
 test.for([

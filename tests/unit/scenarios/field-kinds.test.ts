@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { TypeScriptSubmission } from '../../../src/languages/typescript/build/typescript-submission.ts';
+import { allowedKinds } from '../../../src/round/selfcheck/allowed-kinds.ts';
+import { DeclaredKinds } from '../../../src/round/selfcheck/declared-kinds.ts';
 import { TestRunner } from '../../../src/runner/execution/test-runner.ts';
 import { entryOf } from '../../../src/scenarios/own-lab/record.ts';
 import { scenarioTest } from '../../../src/scenarios/with-scenarios.ts';
-import { allowedKinds } from '../../../src/selfcheck/allowed-kinds.ts';
-import { DeclaredKinds } from '../../../src/selfcheck/declared-kinds.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { checkProperty } from '../../property.ts';
 import { compile } from '../../user-scenarios.ts';

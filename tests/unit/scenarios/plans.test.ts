@@ -6,7 +6,7 @@ import { inFolder } from '../../../src/cli/ci/in-folder.ts';
 import { gradeSpecFor } from '../../../src/cli/grade/grade-spec-for.ts';
 import { rulesNotes } from '../../../src/cli/grade/rules-notes.ts';
 import { withKeptScenarios, withStaffScenarios } from '../../../src/cli/grade/staff-scenarios.ts';
-import { makePlan } from '../../../src/plan/make-plan.ts';
+import { makePlan } from '../../../src/round/plan/make-plan.ts';
 import { loadConfig } from '../../../src/runner/config/load-config.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { plannedChange } from '../../pull-requests/planned-change.ts';

@@ -1,9 +1,9 @@
 import { exp, log } from '../../../base/portable-math.ts';
 import { shownLine } from '../../../base/shown-text.ts';
-import type { PlannedTest } from '../../../plan/plan.ts';
 import type { ComparedTest, RunCounts } from '../../../report/base-schema.ts';
 import type { TestReport } from '../../../report/document.ts';
 import { forStudent } from '../../../report/hide-tests.ts';
+import type { PlannedTest } from '../../../round/plan/plan.ts';
 import { VERDICTS } from '../../../runner/verdict/points.ts';
 import type { FinishedRun, PlannedRun, RunResult } from '../../../runner/verdict/run-result.ts';
 import { isHidden, isSearch } from '../../../testkit/lab-test/lab-test.ts';

@@ -1,6 +1,6 @@
 import { printNotes } from '../../../base/print-notes.ts';
-import type { PlannedTest } from '../../../plan/plan.ts';
 import type { Builds } from '../../../round/builds.ts';
+import type { PlannedTest } from '../../../round/plan/plan.ts';
 import type { RoundTools } from '../../../round/test-round.ts';
 import type { Schedule } from '../../../runner/execution/schedule/schedule.ts';
 import { mayBuildElsewhere } from '../../../runner/verdict/build-errors.ts';

@@ -3,8 +3,8 @@ import { join, posix, sep } from 'node:path';
 import { matchesGlobs } from '../../../base/globs.ts';
 import { realPath } from '../../../base/paths.ts';
 import { studentGlobs } from '../../../languages/go/handout/student-globs.ts';
-import type { Plan } from '../../../plan/plan.ts';
-import { labTreeOf, type Workspace } from '../../../plan/workspace.ts';
+import type { Plan } from '../../../round/plan/plan.ts';
+import { labTreeOf, type Workspace } from '../../../round/plan/workspace.ts';
 import type { Tree } from './tree.ts';
 
 /** Go ignores the first two kinds of names, and the others hold dependencies. */

@@ -2,9 +2,9 @@ import { cpSync, existsSync, lstatSync, mkdirSync, readdirSync, statSync } from 
 import { basename, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { isOutside, realPath } from '../../../base/paths.ts';
-import type { Plan } from '../../../plan/plan.ts';
-import { skippedNotes } from '../../../plan/scenarios/names.ts';
-import { labTreeOf, type Workspace } from '../../../plan/workspace.ts';
+import type { Plan } from '../../../round/plan/plan.ts';
+import { skippedNotes } from '../../../round/plan/scenarios/names.ts';
+import { labTreeOf, type Workspace } from '../../../round/plan/workspace.ts';
 import type { LoadedScenarios } from '../../../runner/config/load-config.ts';
 import { findSubmission } from '../../../runner/submission/find-submission.ts';
 import { isScenario, type LabTest } from '../../../testkit/lab-test/lab-test.ts';

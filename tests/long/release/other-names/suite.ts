@@ -8,8 +8,8 @@ import type { Bundle } from '../../../../src/languages/typescript/vm-host.ts';
 import type { LoadOptions } from '../../../../src/runner/submission/submission.ts';
 import type { LabTest } from '../../../../src/testkit/lab-test/lab-test.ts';
 import type { Shard } from '../../../shard.ts';
-import { DISGUISES, disguised } from '../../selfcheck/disguise.ts';
-import { bundleFor, judged } from '../../selfcheck/play-bundle.ts';
+import { DISGUISES, disguised } from '../../round/selfcheck/disguise.ts';
+import { bundleFor, judged } from '../../round/selfcheck/play-bundle.ts';
 
 const BUGS = LAB_BUGS.filter(
   ({ control, scenario }) => control === undefined && !definedTest(scenario).entry.standalone,
@@ -50,7 +50,7 @@ async function warningsOf(bundle: Bundle, labTest: LabTest): Promise<string[]> {
   return findings.map(({ key }) => key);
 }
 
-/** `tests/long/selfcheck` has the same verdicts for the undisguised code. */
+/** `tests/long/round/selfcheck` has the same verdicts for the undisguised code. */
 export function defineTests(shard: Shard): void {
   describe('a planted bug costs the points of its own test, whatever its messages look like', () => {
     test.each(shard(CHOSEN))('$id $name', async (bug) => {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { hasGo } from '../../../go/has-go.ts';
 import type { Shard } from '../../../shard.ts';
 import { renamedLines } from '../../failures/renamed-lines.ts';
-import { IN_GO, IN_TYPESCRIPT, type NamedBug } from '../../selfcheck/planted-bugs/bugs.ts';
+import { IN_GO, IN_TYPESCRIPT, type NamedBug } from '../../round/selfcheck/planted-bugs/bugs.ts';
 
 /** The bugs whose renamed copies get other lines. In R02, only its name tells that a number on the disk is the vote. */
 const NEEDS_NAMES = [

@@ -9,8 +9,8 @@ import { folderWith } from '../../../cli/labs.ts';
 import { hasGo } from '../../../go/has-go.ts';
 import { sharedStyle } from '../../../go/in-style.ts';
 import type { Shard } from '../../../shard.ts';
-import { SERVICES_IN_STYLES } from '../../selfcheck/correct-designs/designs.ts';
-import { testDesigns } from '../../selfcheck/correct-designs/suite.ts';
+import { SERVICES_IN_STYLES } from '../../round/selfcheck/correct-designs/designs.ts';
+import { testDesigns } from '../../round/selfcheck/correct-designs/suite.ts';
 
 /** The bugs that do not get ten seeds. */
 const SEEDS = {

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { staffConfig } from '../../../../src/cli/grade/staff-config.ts';
 import { withStaffScenarios } from '../../../../src/cli/grade/staff-scenarios.ts';
 import { entriesOf } from '../../../../src/labs/courses/course.ts';
-import { openConfig } from '../../../../src/plan/open-config.ts';
+import { openConfig } from '../../../../src/round/plan/open-config.ts';
 import { findSubmission } from '../../../../src/runner/submission/find-submission.ts';
 import { isHidden } from '../../../../src/testkit/lab-test/lab-test.ts';
 import { folderWith } from '../../../cli/labs.ts';

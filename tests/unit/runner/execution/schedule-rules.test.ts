@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { packagePath } from '../../../../src/base/package-path.ts';
-import { rulesFor } from '../../../../src/plan/schedule-rules.ts';
+import { rulesFor } from '../../../../src/round/plan/schedule-rules.ts';
 import { loadConfig } from '../../../../src/runner/config/load-config.ts';
 
 const workspace = { config: loadConfig(packagePath()), submission: { slowness: 1 } };

@@ -1,10 +1,10 @@
 import { Chalk } from 'chalk';
 import { expect, test } from 'vitest';
-import { makePlan } from '../../../../src/plan/make-plan.ts';
-import { runContext } from '../../../../src/plan/plan.ts';
 import { tallyLine } from '../../../../src/report/closing-lines.ts';
 import { makeDocument } from '../../../../src/report/document.ts';
 import { summaryHeading } from '../../../../src/report/last-screen.ts';
+import { makePlan } from '../../../../src/round/plan/make-plan.ts';
+import { runContext } from '../../../../src/round/plan/plan.ts';
 import { schedule } from '../../../../src/runner/execution/schedule/schedule.ts';
 import { course, OURS, originals, playAll, runWith, SEARCHING } from './scheduled.ts';
 

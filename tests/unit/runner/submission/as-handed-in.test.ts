@@ -9,7 +9,7 @@ import { findCode } from '../../../../src/cli/ci/find-code.ts';
 import { RAFT_ENTRY } from '../../../../src/labs/raft/entry.ts';
 import { buildSubmission } from '../../../../src/languages/typescript/build/build.ts';
 import { hiddenSourceNotes } from '../../../../src/languages/typescript/build/hidden-sources.ts';
-import { openWorkspace } from '../../../../src/plan/workspace.ts';
+import { openWorkspace } from '../../../../src/round/plan/workspace.ts';
 import { LAB_ENTRIES } from '../../../../src/runner/submission/lab-entries.ts';
 import { folderWith } from '../../../cli/labs.ts';
 import { writeFiles } from '../../../hand-ins.ts';

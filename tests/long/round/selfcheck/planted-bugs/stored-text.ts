@@ -1,0 +1,43 @@
+import { join, relative } from 'node:path';
+import { Chalk } from 'chalk';
+import { rootCauseOf } from '../../../../../src/failures/explain/root-cause-of.ts';
+import { SourceFiles } from '../../../../../src/failures/own-code/source-files.ts';
+import { causesOf } from '../../../../../src/report/causes.ts';
+import { makeDocument } from '../../../../../src/report/document.ts';
+import { lastScreen } from '../../../../../src/report/last-screen.ts';
+import { runContext } from '../../../../../src/round/plan/plan.ts';
+
+const SETTINGS = { style: 'text', reports: { files: [] }, code: {} };
+const CLOSING = {
+  terminal: { columns: 80, rows: 24, labs: 'labs' },
+  hasStopped: true,
+  next: [{ command: 'labs explain', purpose: 'shows what led to this error' }],
+};
+
+/** The faulty lines, those of them that the screen quotes, and the screen. */
+export function storedText(full, { folder, faults }: { folder: string; faults: string[] }): string {
+  const screen = full ? screenOf(full) : ['no failure with statements'];
+  const quoted = quotedOn(screen).map((place) => relative(folder, join(full.folder, place)));
+  const shown = faults.filter((fault) => quoted.includes(fault));
+  return [`fault: ${faults.join(' ')}`, `shown: ${shown.join(' ') || 'none'}`, '', ...screen, ''].join('\n');
+}
+
+/** It lacks the local variables, which would take a second build. `tests/audit` checks those. */
+function screenOf(full): string[] {
+  const { plannedRun, run, workspace, folder, hint } = full;
+  const failure = { ...full.failure, hint, rootCause: rootCauseOf(full.failure, new SourceFiles(folder), full) };
+  const shown = run.failure ? { ...run, failure, findings: undefined } : { ...run, findings: [failure] };
+  const made = makeDocument([{ plannedRun, run: shown }], runContext({ settings: SETTINGS, workspace }));
+  // The student works in the folder, whose path would otherwise decide where rows break.
+  const document = JSON.parse(JSON.stringify(made).replaceAll(`${folder}/`, ''));
+  return lastScreen(document, causesOf(document), new Chalk({ level: 0 }), CLOSING);
+}
+
+function quotedOn(screen: string[]): string[] {
+  let file = '';
+  return screen.flatMap((row) => {
+    file = /^(?: {2})?(\S+\.(?:go|ts)):\d+/.exec(row)?.[1] ?? file;
+    const [, line] = /^[> ] +(\d+) │/.exec(row) ?? [];
+    return line ? `${file}:${line}` : [];
+  });
+}
