@@ -1,9 +1,9 @@
 import { request } from 'node:http';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import * as z from 'zod';
-import { newAddress } from '../../src/ui/last-address.ts';
-import { PageServer } from '../../src/ui/page-server.ts';
-import { action, type Site } from '../../src/ui/site.ts';
+import { newAddress } from '../../src/report/server/last-address.ts';
+import { PageServer } from '../../src/report/server/page-server.ts';
+import { action, type Site } from '../../src/report/server/site.ts';
 
 const SITE: Site = {
   name: 'student-page',

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { watchFolder } from '../../src/ui/student/watch-folder.ts';
+import { watchFolder } from '../../src/round/live/watch-folder.ts';
 import { folderWith } from '../cli/labs.ts';
 
 test('only sources are watched, and a new one is noticed beside logs', async () => {

@@ -4,8 +4,8 @@ import type { FSWatcher } from 'chokidar';
 import { EXIT, LabsError } from '../../base/errors.ts';
 import { shownPath } from '../../base/paths.ts';
 import { shownLine } from '../../base/shown-text.ts';
+import { watchFolder } from '../../round/live/watch-folder.ts';
 import { concernsOneLab } from '../../runner/verdict/build-errors.ts';
-import { watchFolder } from '../../ui/student/watch-folder.ts';
 import { printError } from '../print-error.ts';
 import { type Wish, Wishes } from './wishes.ts';
 

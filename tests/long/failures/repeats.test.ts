@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { openProject } from '../../../src/cli/ui/run-ui.ts';
-import { studentState } from '../../../src/ui/student/student-state.ts';
-import { Tester } from '../../../src/ui/student/tester.ts';
+import { studentState } from '../../../src/round/live/student-state.ts';
+import { Tester } from '../../../src/round/live/tester.ts';
 import { labs } from '../../cli/in-process.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { testOnlyPorts } from '../../go/only-ports.ts';

@@ -1,7 +1,7 @@
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { eventsPage, playBoth } from '../../../src/lectures/live/play.ts';
 import { questionsOf } from '../../../src/lectures/questions-of.ts';
-import { eventsPage, playBoth } from '../../../src/ui/lecture/play.ts';
 import { hasChromium, launchChromium } from '../../chromium.ts';
 import { startLabs } from '../../cli/labs.ts';
 import { expectSoundLayout, flawsOf } from '../../ui/layout.ts';

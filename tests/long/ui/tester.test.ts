@@ -4,13 +4,13 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { openProject } from '../../../src/cli/ui/run-ui.ts';
 import type { Status } from '../../../src/report/pages/student-data.ts';
+import { caveatOf } from '../../../src/round/live/caveat.ts';
+import { nextSearchSlot } from '../../../src/round/live/idle-search.ts';
+import { ResultGrid } from '../../../src/round/live/result-grid.ts';
+import { studentState } from '../../../src/round/live/student-state.ts';
+import { Tester } from '../../../src/round/live/tester.ts';
 import { unbuiltRun } from '../../../src/runner/execution/unbuilt-run.ts';
 import { EMPTY_RUN } from '../../../src/runner/verdict/run-result.ts';
-import { caveatOf } from '../../../src/ui/student/caveat.ts';
-import { nextSearchSlot } from '../../../src/ui/student/idle-search.ts';
-import { ResultGrid } from '../../../src/ui/student/result-grid.ts';
-import { studentState } from '../../../src/ui/student/student-state.ts';
-import { Tester } from '../../../src/ui/student/tester.ts';
 import { folderWith, IDLE_RAFT, labs, raftModule } from '../../cli/labs.ts';
 import { buggyReference, votesTwice } from '../../scenario/search/buggy.ts';
 

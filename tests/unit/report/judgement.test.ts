@@ -9,11 +9,11 @@ import { text } from '../../../src/report/formats/text.ts';
 import { judge } from '../../../src/report/judgement.ts';
 import { reportSchema, STATUSES } from '../../../src/report/schema.ts';
 import { VERDICT_MARKS, verdictLines } from '../../../src/report/verdict-lines.ts';
+import { ResultGrid } from '../../../src/round/live/result-grid.ts';
+import { studentVerdicts } from '../../../src/round/live/student-verdicts.ts';
 import { makePlan } from '../../../src/round/plan/make-plan.ts';
 import { runContext } from '../../../src/round/plan/plan.ts';
 import { judgeOriginalRun } from '../../../src/runner/verdict/run-rulings.ts';
-import { ResultGrid } from '../../../src/ui/student/result-grid.ts';
-import { studentVerdicts } from '../../../src/ui/student/student-verdicts.ts';
 import { checkProperty } from '../../property.ts';
 import {
   COURSE_NAMES,

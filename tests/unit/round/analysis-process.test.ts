@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { pageWithinLimits } from '../../../src/class/live/sandboxed-run.ts';
 import { AnalysisProcess } from '../../../src/round/analysis-process.ts';
-import { pageWithinLimits } from '../../../src/ui/class/sandboxed-run.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { run } from '../class/grades/small-class.ts';
 

@@ -7,13 +7,13 @@ import { exitCodeOf } from '../../../../src/base/errors.ts';
 import { openProject } from '../../../../src/cli/ui/run-ui.ts';
 import type { ReportDocument } from '../../../../src/report/document.ts';
 import { reportSchema } from '../../../../src/report/schema.ts';
+import { RunQueries } from '../../../../src/round/live/run-queries.ts';
+import { studentState } from '../../../../src/round/live/student-state.ts';
+import { Tester } from '../../../../src/round/live/tester.ts';
 import { VERDICTS } from '../../../../src/runner/verdict/points.ts';
 import { describeRuling } from '../../../../src/runner/verdict/registry.ts';
 import { partOf } from '../../../../src/testkit/lab-test/lab-test.ts';
 import type { Suite } from '../../../../src/testkit/lab-test/policy.ts';
-import { RunQueries } from '../../../../src/ui/student/run-queries.ts';
-import { studentState } from '../../../../src/ui/student/student-state.ts';
-import { Tester } from '../../../../src/ui/student/tester.ts';
 import { labs } from '../../../cli/in-process.ts';
 import { folderWith } from '../../../cli/labs.ts';
 import {

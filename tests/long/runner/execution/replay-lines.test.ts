@@ -6,10 +6,10 @@ import { referencePath } from '../../../../src/base/reference-path.ts';
 import { openProject } from '../../../../src/cli/ui/run-ui.ts';
 import { findCourse } from '../../../../src/labs/courses/registry.ts';
 import type { ReportDocument } from '../../../../src/report/document.ts';
+import { RunQueries } from '../../../../src/round/live/run-queries.ts';
+import { Tester } from '../../../../src/round/live/tester.ts';
 import { bugsOf } from '../../../../src/round/selfcheck/planted-bug.ts';
 import { writePatched } from '../../../../src/runner/submission/source-patch.ts';
-import { RunQueries } from '../../../../src/ui/student/run-queries.ts';
-import { Tester } from '../../../../src/ui/student/tester.ts';
 import { labs } from '../../../cli/in-process.ts';
 import { folderWith } from '../../../cli/labs.ts';
 

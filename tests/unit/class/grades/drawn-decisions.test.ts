@@ -13,6 +13,7 @@ import { compareClasses } from '../../../../src/class/grades/compare-classes.ts'
 import { withJudgedResults } from '../../../../src/class/grades/judged-results.ts';
 import { makeClassDocument } from '../../../../src/class/grades/make-class-document.ts';
 import { openReviews } from '../../../../src/class/grades/open-reviews.ts';
+import { gradingState } from '../../../../src/class/live/graded-class.ts';
 import { classPages } from '../../../../src/class/pages/class-pages.ts';
 import { heatMap } from '../../../../src/class/pages/heat-map.ts';
 import { readAdjustments, withAdjustments } from '../../../../src/class/people/adjustments.ts';
@@ -25,7 +26,6 @@ import { termCsv } from '../../../../src/class/term/term-csv.ts';
 import { termRow } from '../../../../src/class/term/term-document.ts';
 import { termPage } from '../../../../src/class/term/term-page.ts';
 import { findFormat, renderReport } from '../../../../src/report/registry.ts';
-import { gradingState } from '../../../../src/ui/class/graded-class.ts';
 import { folderWith } from '../../../cli/labs.ts';
 import { writeFiles } from '../../../hand-ins.ts';
 import { checkProperty } from '../../../property.ts';

@@ -1,7 +1,6 @@
 import type { Explainer } from '../../failures/explain/explainer.ts';
 import type { Cause } from '../../report/causes.ts';
 import type { ReportDocument } from '../../report/document.ts';
-import type { NotBegun } from '../../round/plan/not-begun.ts';
 import type { LoadedConfig } from '../../runner/config/load-config.ts';
 import type { ReplayContext } from '../../runner/execution/replay-line.ts';
 import type { ResultCache } from '../../runner/execution/result-cache.ts';
@@ -11,6 +10,7 @@ import type { ProbedFile } from '../../runner/submission/probed-file.ts';
 import type { PlannedRun } from '../../runner/verdict/run-result.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import type { LabTest } from '../../testkit/lab-test/lab-test.ts';
+import type { NotBegun } from '../plan/not-begun.ts';
 
 /** The code and the tests that a student's page is about, as the command line and the config choose them. */
 export interface Project {

@@ -2,9 +2,9 @@ import { timingSafeEqual } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { LabsError } from '../base/errors.ts';
-import { html } from '../report/pages/markup.ts';
-import { pageAsset } from '../report/pages/page-asset.ts';
+import { LabsError } from '../../base/errors.ts';
+import { html } from '../pages/markup.ts';
+import { pageAsset } from '../pages/page-asset.ts';
 import { type Address, newAddress } from './last-address.ts';
 import type { Site } from './site.ts';
 

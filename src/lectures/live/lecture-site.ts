@@ -1,16 +1,16 @@
 import * as z from 'zod';
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
-import { isAnsweredWithoutRule } from '../../lectures/answer.ts';
-import { loadSystemBugs } from '../../lectures/compare/system-bug.ts';
-import { ruleOffOf } from '../../lectures/play-question.ts';
-import type { Question, RuleOff } from '../../lectures/question.ts';
-import { nameOf } from '../../lectures/question.ts';
-import { questionsOf } from '../../lectures/questions-of.ts';
-import { isRecorded, RECORDING_NOTE } from '../../lectures/recordings.ts';
 import type { LectureActions, LectureState, Played, QuestionView } from '../../report/pages/lecture-data.ts';
-import { keyOf, LruCache } from '../lru-cache.ts';
-import { type Action, action, type Site } from '../site.ts';
+import { keyOf, LruCache } from '../../report/server/lru-cache.ts';
+import { type Action, action, type Site } from '../../report/server/site.ts';
+import { isAnsweredWithoutRule } from '../answer.ts';
+import { loadSystemBugs } from '../compare/system-bug.ts';
+import { ruleOffOf } from '../play-question.ts';
+import type { Question, RuleOff } from '../question.ts';
+import { nameOf } from '../question.ts';
+import { questionsOf } from '../questions-of.ts';
+import { isRecorded, RECORDING_NOTE } from '../recordings.ts';
 import { Player, type PlayerRequest } from './player.ts';
 import { slidersOf } from './sliders.ts';
 

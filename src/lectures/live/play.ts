@@ -1,13 +1,13 @@
 import { known } from '../../base/assert.ts';
-import { loadSystemBugs } from '../../lectures/compare/system-bug.ts';
-import { drawScene } from '../../lectures/page/draw-scene.ts';
-import { pageOf } from '../../lectures/page/page-of.ts';
-import { type RecordedQuestion, recordQuestion, ruleOffOf } from '../../lectures/play-question.ts';
-import type { Question, RuleOff } from '../../lectures/question.ts';
-import { questionsOf } from '../../lectures/questions-of.ts';
-import { sideBySide } from '../../lectures/scene/side-by-side.ts';
 import type { Played, PlayedRun, PlayRequest } from '../../report/pages/lecture-data.ts';
 import { renderRunPage } from '../../report/pages/render-run-page.ts';
+import { loadSystemBugs } from '../compare/system-bug.ts';
+import { drawScene } from '../page/draw-scene.ts';
+import { pageOf } from '../page/page-of.ts';
+import { type RecordedQuestion, recordQuestion, ruleOffOf } from '../play-question.ts';
+import type { Question, RuleOff } from '../question.ts';
+import { questionsOf } from '../questions-of.ts';
+import { sideBySide } from '../scene/side-by-side.ts';
 import { costsOf } from './costs.ts';
 import { withNumbers } from './sliders.ts';
 

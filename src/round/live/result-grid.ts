@@ -3,7 +3,7 @@ import { groupBy, uniqueBy } from '../../base/group-by.ts';
 import type { Variation } from '../../harness/variation.ts';
 import { RAFT_ENTRY } from '../../labs/raft/entry.ts';
 import type { Problem, RunName } from '../../report/pages/student-data.ts';
-import type { NotBegun } from '../../round/plan/not-begun.ts';
+import { LruCache } from '../../report/server/lru-cache.ts';
 import type { ScheduleRules } from '../../runner/execution/schedule/rules.ts';
 import { type Schedule, schedule } from '../../runner/execution/schedule/schedule.ts';
 import type { Search } from '../../runner/execution/search/search.ts';
@@ -20,7 +20,7 @@ import {
 } from '../../runner/verdict/run-result.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { isSearch, type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
-import { LruCache } from '../lru-cache.ts';
+import type { NotBegun } from '../plan/not-begun.ts';
 import type { LabBuild } from './lab-build.ts';
 
 /** Number of verdicts that are kept, of today's code and of earlier code. */

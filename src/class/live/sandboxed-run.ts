@@ -2,10 +2,8 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { known } from '../../base/assert.ts';
 import { temporaryFolder } from '../../base/temporary-folder.ts';
-import { LabCode } from '../../class/executors/lab-code.ts';
-import { plannedRunOfSpec } from '../../class/record/grade-spec.ts';
-import type { Unit } from '../../class/record/units.ts';
 import { leftOutNote } from '../../report/asides.ts';
+import { nothingToShow } from '../../report/server/site.ts';
 import { type Analyses, AnalysisProcess, LimitMet } from '../../round/analysis-process.ts';
 import { requireIsolation } from '../../runner/execution/isolation.ts';
 import { TestRunner } from '../../runner/execution/test-runner.ts';
@@ -13,7 +11,9 @@ import { tokenOf } from '../../runner/execution/token.ts';
 import type { StackMap } from '../../runner/submission/stack-map.ts';
 import { isHidden } from '../../testkit/lab-test/lab-test.ts';
 import { shownFailure } from '../../testkit/lab-test/test-run.ts';
-import { nothingToShow } from '../site.ts';
+import { LabCode } from '../executors/lab-code.ts';
+import { plannedRunOfSpec } from '../record/grade-spec.ts';
+import type { Unit } from '../record/units.ts';
 import { type GradedClass, runSoFar } from './graded-class.ts';
 
 /** A run whose messages are larger together is not recorded. */

@@ -1,11 +1,11 @@
 import { statSync } from 'node:fs';
 import * as z from 'zod';
-import { classPages } from '../../class/pages/class-pages.ts';
-import { unitsOf } from '../../class/record/units.ts';
-import { lockStateOf, RunFolder } from '../../class/run/run-folder.ts';
 import type { GradedRun, GradingActions, GradingState } from '../../report/pages/grading-data.ts';
-import { LruCache } from '../lru-cache.ts';
-import { type Action, action, nothingToShow, type Site } from '../site.ts';
+import { LruCache } from '../../report/server/lru-cache.ts';
+import { type Action, action, nothingToShow, type Site } from '../../report/server/site.ts';
+import { classPages } from '../pages/class-pages.ts';
+import { unitsOf } from '../record/units.ts';
+import { lockStateOf, RunFolder } from '../run/run-folder.ts';
 import { type GradedClass, gradingState, readGradedClass, runSoFar } from './graded-class.ts';
 import { type SandboxedRun, sandboxedRun } from './sandboxed-run.ts';
 

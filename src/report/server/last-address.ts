@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { digestOf, readCachedJson, writeCached } from '../runner/submission/cache.ts';
+import { digestOf, readCachedJson, writeCached } from '../../runner/submission/cache.ts';
 
 export interface Address {
   /** 0: any port that is free. */

@@ -1,24 +1,24 @@
 import { known } from '../../base/assert.ts';
 import { uniqueBy } from '../../base/group-by.ts';
 import { shownLine, shownText } from '../../base/shown-text.ts';
-import { adjustmentLines } from '../../class/grades/adjusted-points.ts';
-import { bonusOf } from '../../class/grades/bonus.ts';
-import { type ClassDocument, isAbsent, type SubmissionGrade } from '../../class/grades/class-document.ts';
-import { isUnfinished, openReviews } from '../../class/grades/open-reviews.ts';
-import { waiversOf } from '../../class/grades/waivers.ts';
-import { pageNames } from '../../class/pages/page-names.ts';
-import { runsOf } from '../../class/pages/test-runs.ts';
-import type { ClassResults } from '../../class/record/class-results.ts';
-import { testOfSpec } from '../../class/record/grade-spec.ts';
-import type { ClassEntry, UnitRun } from '../../class/record/journal-record.ts';
-import { judgedSeeds } from '../../class/record/needed-units.ts';
-import { testsOfSpec } from '../../class/record/units.ts';
-import { gradesOf } from '../../class/run/graded-class.ts';
-import { RunFolder } from '../../class/run/run-folder.ts';
 import type { GradingState, StudentView } from '../../report/pages/grading-data.ts';
 import { VERDICTS } from '../../runner/verdict/points.ts';
 import { isHidden } from '../../testkit/lab-test/lab-test.ts';
 import { worded } from '../../testkit/lab-test/worded.ts';
+import { adjustmentLines } from '../grades/adjusted-points.ts';
+import { bonusOf } from '../grades/bonus.ts';
+import { type ClassDocument, isAbsent, type SubmissionGrade } from '../grades/class-document.ts';
+import { isUnfinished, openReviews } from '../grades/open-reviews.ts';
+import { waiversOf } from '../grades/waivers.ts';
+import { pageNames } from '../pages/page-names.ts';
+import { runsOf } from '../pages/test-runs.ts';
+import type { ClassResults } from '../record/class-results.ts';
+import { testOfSpec } from '../record/grade-spec.ts';
+import type { ClassEntry, UnitRun } from '../record/journal-record.ts';
+import { judgedSeeds } from '../record/needed-units.ts';
+import { testsOfSpec } from '../record/units.ts';
+import { gradesOf } from '../run/graded-class.ts';
+import { RunFolder } from '../run/run-folder.ts';
 
 /** A run folder at one moment. */
 export interface GradedClass {

@@ -1,6 +1,6 @@
-import type { LectureSystem, System } from '../../lectures/compare/system.ts';
-import type { Question, RuleOff } from '../../lectures/question.ts';
 import type { PlayRequest, Slider } from '../../report/pages/lecture-data.ts';
+import type { LectureSystem, System } from '../compare/system.ts';
+import type { Question, RuleOff } from '../question.ts';
 
 /** The settings of systems that have a slider, with values that are worth trying. */
 const SETTINGS: readonly Omit<Slider, 'usual'>[] = [

@@ -1,5 +1,5 @@
 import type * as z from 'zod';
-import { LabsError } from '../base/errors.ts';
+import { LabsError } from '../../base/errors.ts';
 
 /** One of the pages of `labs ui`, as its server sees it. */
 export interface Site {

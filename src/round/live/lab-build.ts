@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
+import { keyOf } from '../../report/server/lru-cache.ts';
 import type { ResultCache } from '../../runner/execution/result-cache.ts';
 import type { LoadedSubmission } from '../../runner/submission/loaded-submission.ts';
 import { orNothing } from '../../runner/submission/or-nothing.ts';
-import { keyOf } from '../lru-cache.ts';
 
 /** The code of one lab at one moment. */
 export interface LabBuild {

@@ -3,7 +3,7 @@ import { childEnvironment } from '../../base/child-environment.ts';
 import { SHORT_LIVED_CODE } from '../../base/engine-options.ts';
 import { packagePath } from '../../base/package-path.ts';
 import type { Played, PlayRequest } from '../../report/pages/lecture-data.ts';
-import { nothingToShow } from '../site.ts';
+import { nothingToShow } from '../../report/server/site.ts';
 
 /** With `isRuleOff`, the result is the page of that run. */
 export type PlayerRequest = PlayRequest & { isRuleOff?: boolean };

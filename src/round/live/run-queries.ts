@@ -19,6 +19,8 @@ import { asidesOf } from '../../report/asides.ts';
 import { type ExplainedRun, quotedOnPage, renderRunPage } from '../../report/pages/render-run-page.ts';
 import type { QuotedOnPage } from '../../report/pages/run-page-data.ts';
 import type { PrintedView, RunRequest, RunView, Tab } from '../../report/pages/student-data.ts';
+import { keyOf, LruCache } from '../../report/server/lru-cache.ts';
+import { nothingToShow } from '../../report/server/site.ts';
 import { replayLine } from '../../runner/execution/replay-line.ts';
 import { requirePort } from '../../runner/execution/require-port.ts';
 import { tokenOf } from '../../runner/execution/token.ts';
@@ -30,8 +32,6 @@ import { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts
 import type { RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { shownFailure } from '../../testkit/lab-test/test-run.ts';
 import { hintText, verified, worded } from '../../testkit/lab-test/worded.ts';
-import { keyOf, LruCache } from '../lru-cache.ts';
-import { nothingToShow } from '../site.ts';
 import { type Caveat, caveatOf } from './caveat.ts';
 import { type LabBuild, labBuild } from './lab-build.ts';
 import { editorLink, linked } from './problem.ts';
