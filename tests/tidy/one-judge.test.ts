@@ -25,7 +25,9 @@ test('the linter lets only src/runner/verdict change the status of a run', () =>
   const biome = packagePath('node_modules', '@biomejs', 'biome', 'bin', 'biome');
   const args = [biome, 'lint', '--vcs-enabled=false', '--reporter=github', 'src'];
   const { stdout, stderr, status } = spawnSync(process.execPath, args, { cwd, encoding: 'utf8' });
-  const errors = stdout.matchAll(/^::error .*file=.*?(\w+).sample\.ts,line=(\d+),.*::Only src\/verdict changes/gm);
+  const errors = stdout.matchAll(
+    /^::error .*file=.*?(\w+).sample\.ts,line=(\d+),.*::Only src\/runner\/verdict changes/gm,
+  );
   const refused = [...errors].map(([, folder, line]) => [folder, lines[Number(line) - 1]]);
   expect(refused, stdout + stderr).toEqual(REFUSED.map((line) => ['report', line]));
   expect(status).toBe(1);
