@@ -3,11 +3,11 @@ import { findCourse } from '../../src/labs/courses/registry.ts';
 import { findTest } from '../../src/runner/config/names.ts';
 import { VERDICTS } from '../../src/runner/verdict/points.ts';
 import { EMPTY_RUN, type RunResult } from '../../src/runner/verdict/run-result.ts';
-import { leaderElection } from '../../src/testkit/contract/raft.ts';
 import { naming } from '../../src/testkit/lab-test/failure.ts';
 import type { OriginalTest } from '../../src/testkit/lab-test/lab-test.ts';
 import type { Original } from '../../src/testkit/lab-test/original.ts';
 import type { RunFailure } from '../../src/testkit/lab-test/test-run.ts';
+import { leaderElection } from '../../src/testkit/raft/contract.ts';
 
 export type Status = RunResult['status'];
 

@@ -5,7 +5,7 @@ import { packagePath } from '../../src/base/package-path.ts';
 import { COURSE_IDS, findCourse } from '../../src/labs/courses/registry.ts';
 import { CONTRACTS } from '../../src/labs/registry.ts';
 import { ALL_LABS } from '../../src/testkit/contract/all-labs.ts';
-import { electionSafety } from '../../src/testkit/contract/raft.ts';
+import { electionSafety } from '../../src/testkit/raft/contract.ts';
 
 const CLAUSES = CONTRACTS.flatMap(({ faults, inputs, rules }): Clause[] => [...faults, ...inputs, ...rules]);
 

@@ -3,11 +3,11 @@ import { isAmong, isMinorIn, type Rule } from '../../src/base/contract.ts';
 import type { Variation } from '../../src/harness/variation.ts';
 import { COURSE_IDS, findCourse } from '../../src/labs/courses/registry.ts';
 import { CONTRACTS, definedTest } from '../../src/labs/registry.ts';
-import { electionSafety, messageEconomy } from '../../src/testkit/contract/raft.ts';
 import { logIsTrimmed } from '../../src/testkit/contract/replicated.ts';
 import { beyondCourse, goingOn } from '../../src/testkit/lab-test/checks.ts';
 import { PropertyViolated } from '../../src/testkit/lab-test/failure.ts';
 import type { LabTest } from '../../src/testkit/lab-test/lab-test.ts';
+import { electionSafety, messageEconomy } from '../../src/testkit/raft/contract.ts';
 import { runReference } from '../scenario/services/run-scenario.ts';
 
 type Check = 'ours' | 'the test’s' | 'final' | 'ending';

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import { known } from '../../src/base/assert.ts';
 import { replayOf } from '../../src/failures/explain/record-for.ts';
 import { judgeRun } from '../../src/runner/verdict/run-rulings.ts';
-import { electionSafety } from '../../src/testkit/contract/raft.ts';
 import { naming } from '../../src/testkit/lab-test/failure.ts';
 import type { RunFailure } from '../../src/testkit/lab-test/test-run.ts';
 import { worded } from '../../src/testkit/lab-test/worded.ts';
+import { electionSafety } from '../../src/testkit/raft/contract.ts';
 import { ended, outcomeOf, PASSED, PORT } from './builders.ts';
 
 const PLANNED = { test: PORT, seed: 1 };

@@ -6,7 +6,6 @@ import type { PlannedRun, RunResult } from '../../src/runner/verdict/run-result.
 import { judgeRun, type PlayRun, RUN_RULINGS } from '../../src/runner/verdict/run-rulings.ts';
 import { noDataRace, noUncaughtError } from '../../src/testkit/contract/all-labs.ts';
 import { atomicOutput, cleanAfterStraggler, cleanOutput } from '../../src/testkit/contract/mapreduce.ts';
-import { electionSafety } from '../../src/testkit/contract/raft.ts';
 import { NO_DATA_RACE } from '../../src/testkit/lab-test/data-races.ts';
 import { naming } from '../../src/testkit/lab-test/failure.ts';
 import type { LabTest } from '../../src/testkit/lab-test/lab-test.ts';
@@ -14,6 +13,7 @@ import { SIMULATED_CALLS } from '../../src/testkit/lab-test/lacking-calls.ts';
 import { OUR_CODE_WORKS } from '../../src/testkit/lab-test/our-panic.ts';
 import type { RunFailure } from '../../src/testkit/lab-test/test-run.ts';
 import { worded } from '../../src/testkit/lab-test/worded.ts';
+import { electionSafety } from '../../src/testkit/raft/contract.ts';
 import { COURSE, ended, originalTest, outcomeOf, PASSED, PORT, type Status, withoutRow } from './builders.ts';
 
 const OURS: PlannedRun = { test: PORT, seed: 1 };

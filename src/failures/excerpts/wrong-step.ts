@@ -1,5 +1,5 @@
 import { groupsOf } from '../../base/group-by.ts';
-import { applyOrder } from '../../testkit/contract/raft.ts';
+import { applyOrder } from '../../testkit/raft/contract.ts';
 import { deciderOf, lastWriteIn } from '../explain/place-of-step.ts';
 import { firstOf, type KeyEvent } from '../obligations/obligation.ts';
 import type { Path } from '../own-code/variable.ts';

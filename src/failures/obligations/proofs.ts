@@ -1,5 +1,7 @@
 import { uniqueBy } from '../../base/group-by.ts';
 import * as job from '../../testkit/contract/mapreduce.ts';
+import { logIsTrimmed } from '../../testkit/contract/replicated.ts';
+import { replicasAgree } from '../../testkit/contract/rsm.ts';
 import {
   applyOrder,
   commitNeedsMajority,
@@ -10,9 +12,7 @@ import {
   stateMachineSafety,
   termMonotonic,
   termStability,
-} from '../../testkit/contract/raft.ts';
-import { logIsTrimmed } from '../../testkit/contract/replicated.ts';
-import { replicasAgree } from '../../testkit/contract/rsm.ts';
+} from '../../testkit/raft/contract.ts';
 import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
 import type { Trail } from '../trail/trail.ts';
 import { callsKnownMethods } from './mapreduce/calls.ts';

@@ -1,4 +1,4 @@
-import { STEP_RULES } from '../../testkit/servers/rules/statements.ts';
+import { STEP_RULES } from '../../testkit/raft/step-rules/statements.ts';
 
 /**
  * The rules that a run can show to be broken, as a hint states them. They fit both languages. As in `STEP_RULES`, a key is the id of

@@ -1,8 +1,8 @@
 import { groupsOf } from '../../base/group-by.ts';
 import { type Json, oncePerRun, type RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedMessage } from '../../testkit/lab-test/observed-run/run-record.ts';
-import { type Answer, answerTo, type Call, hidesEntries } from '../../testkit/servers/messages/call.ts';
-import { parseMessage } from '../../testkit/servers/messages/parse-message.ts';
+import { type Answer, answerTo, type Call, hidesEntries } from '../../testkit/raft/messages/call.ts';
+import { parseMessage } from '../../testkit/raft/messages/parse-message.ts';
 import { field } from './describe-step.ts';
 import { raftStepsOf } from './raft-steps.ts';
 

@@ -1,9 +1,9 @@
 import { isFirstBoot, oncePerRun, type RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { sizeOf } from '../../testkit/lab-test/observed-run/saved-text.ts';
-import type { Message } from '../../testkit/servers/messages/message.ts';
-import { MessageReader } from '../../testkit/servers/messages/message-reader.ts';
-import { groupByNames, type Step } from '../../testkit/servers/messages/step.ts';
+import type { Message } from '../../testkit/raft/messages/message.ts';
+import { MessageReader } from '../../testkit/raft/messages/message-reader.ts';
+import { groupByNames, type Step } from '../../testkit/raft/messages/step.ts';
 
 /** The steps of a Raft group as the rules for single steps take them, and what the whole run teaches about its messages. */
 export interface RaftSteps {

@@ -1,5 +1,5 @@
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
-import { termIn } from '../../testkit/servers/messages/call.ts';
+import { termIn } from '../../testkit/raft/messages/call.ts';
 import { lacksSnapshot } from '../obligations/progress/replication.ts';
 import { field } from '../record/describe-step.ts';
 import { entriesField, understands } from '../record/raft-calls.ts';

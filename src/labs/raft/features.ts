@@ -1,5 +1,5 @@
+import type { Premise } from '../../testkit/raft/step-rules/premises.ts';
 import { premisesFor } from '../../testkit/search/counterexamples/schedules.ts';
-import type { Premise } from '../../testkit/servers/rules/premises.ts';
 
 /** The features that the servers have by the end of a part. */
 export interface Features {

@@ -1,4 +1,4 @@
-import { RAFT } from '../../testkit/contract/raft.ts';
+import { RAFT } from '../../testkit/raft/contract.ts';
 import type { LabRecord } from '../lab-record.ts';
 import { ELECTION_MS } from './cluster.ts';
 import { tests as election } from './election/course.ts';

@@ -1,13 +1,6 @@
 import { known } from '../../base/assert.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Config } from '../../sdk/shardctrler.ts';
-import {
-  exactlyOnce,
-  exactPlacement,
-  immutableHistory,
-  membership,
-  queryBeyond,
-} from '../../testkit/contract/shardctrler.ts';
 import { beyondCourse } from '../../testkit/lab-test/checks.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import {
@@ -22,6 +15,7 @@ import {
   expectSpread,
   type Groups,
 } from './config-rules.ts';
+import { exactlyOnce, exactPlacement, immutableHistory, membership, queryBeyond } from './contract.ts';
 import type { CtrlerClerk } from './ctrler-clerk.ts';
 
 /**

@@ -1,14 +1,6 @@
 import { known } from '../../base/assert.ts';
 import type { World } from '../../harness/world.ts';
 import type { Config } from '../../sdk/shardctrler.ts';
-import {
-  exactlyOnce,
-  exactPlacement,
-  freshQueries,
-  immutableHistory,
-  membership,
-  queryBeyond,
-} from '../../testkit/contract/shardctrler.ts';
 import { type Evidence, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { answerOf, type SeenChange } from '../../testkit/lab-test/observations/config-values.ts';
 import {
@@ -23,6 +15,7 @@ import {
   groupsText,
   movedShards,
 } from './config-rules.ts';
+import { exactlyOnce, exactPlacement, freshQueries, immutableHistory, membership, queryBeyond } from './contract.ts';
 
 export type Change =
   | { op: 'join'; groups: Groups }

@@ -2,6 +2,10 @@ import type { Rule } from '../../base/contract.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import { type Config, SHARDS } from '../../sdk/shardctrler.ts';
+import { goingOn } from '../../testkit/lab-test/checks.ts';
+import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import { isWhole } from '../../testkit/lab-test/is-whole.ts';
+import { answerOf, keptText, type SeenChange, wholeOf } from '../../testkit/lab-test/observations/config-values.ts';
 import {
   balance,
   everyShardServed,
@@ -10,11 +14,7 @@ import {
   immutableHistory,
   membership,
   minimalTransfer,
-} from '../../testkit/contract/shardctrler.ts';
-import { goingOn } from '../../testkit/lab-test/checks.ts';
-import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
-import { isWhole } from '../../testkit/lab-test/is-whole.ts';
-import { answerOf, keptText, type SeenChange, wholeOf } from '../../testkit/lab-test/observations/config-values.ts';
+} from './contract.ts';
 
 export type Groups = Config['groups'];
 

@@ -1,15 +1,9 @@
 import { SHARDS } from '../../sdk/shardctrler.ts';
-import { leaderElection } from '../../testkit/contract/raft.ts';
-import {
-  exactPlacement,
-  immutableHistory,
-  membership,
-  minimalTransfer,
-  replicaAgreement,
-} from '../../testkit/contract/shardctrler.ts';
+import { leaderElection } from '../../testkit/raft/contract.ts';
 import { crashAllFor, type SimNode, TestList } from '../../testkit/verbs.ts';
 import type { Admin } from './admin.ts';
 import { gidsOf } from './config-rules.ts';
+import { exactPlacement, immutableHistory, membership, minimalTransfer, replicaAgreement } from './contract.ts';
 import { SHARDCTRLER_COURSE } from './lab.ts';
 import { LATE_GIDS, TEST_BASIC } from './originals/test-basic.ts';
 import { testMinimalAgain } from './originals/test-minimal-again.ts';

@@ -1,7 +1,6 @@
 import { NodeError, type SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import type { Config } from '../../sdk/shardctrler.ts';
-import { administration } from '../../testkit/contract/shardctrler.ts';
 import type { Action } from '../../testkit/lab-test/actions/action.ts';
 import { type Evidence, evidence, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { namedCall, showReturned } from '../../testkit/lab-test/observations/calls.ts';
@@ -9,6 +8,7 @@ import type { AnswerLog } from '../../testkit/servers/answer-log.ts';
 import { awaitAnswer } from '../../testkit/servers/await-answer.ts';
 import type { CommitCheck } from '../../testkit/servers/commit-check.ts';
 import { type Groups, parseConfig, withoutFormerOwners } from './config-rules.ts';
+import { administration } from './contract.ts';
 
 /** A submission's clerk of the controller, in a node of its own. */
 export class CtrlerClerk {

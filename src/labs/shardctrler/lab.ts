@@ -1,5 +1,4 @@
 import type { World } from '../../harness/world.ts';
-import { immutableHistory } from '../../testkit/contract/shardctrler.ts';
 import type { Lab, Scenario } from '../../testkit/lab-test/define-test.ts';
 import type { FinalPhase } from '../../testkit/lab-test/final-phase.ts';
 import { type Least, minimumsOf, requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
@@ -7,6 +6,7 @@ import { askWithoutMinorities } from '../../testkit/servers/without-minorities.t
 import { Admin } from './admin.ts';
 import { CtrlerCluster } from './cluster.ts';
 import { expectGroups } from './config-rules.ts';
+import { immutableHistory } from './contract.ts';
 import { SHARDCTRLER_ENTRY } from './entry.ts';
 import { Tester } from './originals/tester.ts';
 

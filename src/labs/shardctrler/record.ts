@@ -1,6 +1,6 @@
 import { SHARDS } from '../../sdk/shardctrler.ts';
-import { SHARDCTRLER } from '../../testkit/contract/shardctrler.ts';
 import type { LabRecord } from '../lab-record.ts';
+import { SHARDCTRLER } from './contract.ts';
 import { tests as course } from './course.ts';
 import { SHARDCTRLER_ENTRY } from './entry.ts';
 import { tests as extra } from './extra.ts';

@@ -2,7 +2,6 @@ import { known } from '../../base/assert.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import { type Config, SHARDS } from '../../sdk/shardctrler.ts';
-import { exactlyOnce, replicaAgreement } from '../../testkit/contract/shardctrler.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import type { PreparedTest } from '../../testkit/lab-test/lab-test.ts';
 import { answerOf } from '../../testkit/lab-test/observations/config-values.ts';
@@ -16,6 +15,7 @@ import type { Trigger } from '../../testkit/search/triggers.ts';
 import { type Change, ChangeLog } from './change-log.ts';
 import { CtrlerCluster } from './cluster.ts';
 import { configText } from './config-rules.ts';
+import { exactlyOnce, replicaAgreement } from './contract.ts';
 import type { CtrlerClerk } from './ctrler-clerk.ts';
 import { SHARDCTRLER_ENTRY } from './entry.ts';
 

@@ -1,8 +1,8 @@
-import { immutableHistory, minimalTransfer } from '../../testkit/contract/shardctrler.ts';
 import { situation } from '../../testkit/fault-points/situation.ts';
 import type { ShortRuns } from '../../testkit/lab-test/lab-test.ts';
 import type { Admin } from './admin.ts';
 import { expectGroups, type Groups } from './config-rules.ts';
+import { immutableHistory, minimalTransfer } from './contract.ts';
 import { SHARDCTRLER } from './lab.ts';
 
 /** Lets groups join and leave while moves have left the shards unbalanced. */

@@ -1,7 +1,7 @@
 import { Contract, type Rule } from '../../base/contract.ts';
-import { SHARDCTRLER } from '../../testkit/contract/shardctrler.ts';
 import { SHARDING } from '../../testkit/contract/sharding.ts';
 import { KVRAFT } from '../kvraft/contract.ts';
+import { SHARDCTRLER } from '../shardctrler/contract.ts';
 
 export const SHARDKV: Contract = new Contract('shardkv', 'Sharded service up to 2024', [SHARDING, KVRAFT, SHARDCTRLER]);
 

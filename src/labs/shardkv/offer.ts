@@ -1,9 +1,9 @@
 import { known } from '../../base/assert.ts';
 import { key2shard } from '../../sdk/shardkv.ts';
-import { administration } from '../../testkit/contract/shardctrler.ts';
 import { waitingCall } from '../../testkit/lab-test/observations/observation.ts';
 import { lagOfGroups } from '../../testkit/servers/lag.ts';
 import { type Offer, withStore } from '../../testkit/servers/playground.ts';
+import { administration } from '../shardctrler/contract.ts';
 import { GIDS, type Gid, ShardKvCluster } from './cluster.ts';
 import { SHARDKV_ENTRY } from './entry.ts';
 

@@ -5,7 +5,7 @@ import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
 import type { RaftState } from '../../sdk/raft.ts';
 import { withoutType } from '../../testkit/lab-test/go-names.ts';
-import { contentsOf } from '../../testkit/servers/messages/contents.ts';
+import { contentsOf } from '../../testkit/raft/messages/contents.ts';
 
 const METHODS = ['RequestVote', 'AppendEntries', 'InstallSnapshot'] as const;
 type RaftMethod = (typeof METHODS)[number];

@@ -1,5 +1,5 @@
 import { Contract, type Rule } from '../../base/contract.ts';
-import { RAFT } from './raft.ts';
+import { RAFT } from '../raft/contract.ts';
 import { SERVICES } from './services.ts';
 
 export const REPLICATED: Contract = new Contract('replicated', 'All services on Raft', [SERVICES, RAFT]);

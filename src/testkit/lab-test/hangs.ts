@@ -2,7 +2,7 @@ import { endObstacles, type Obstacle, obstaclesIn } from '../../harness/obstacle
 import { BudgetExceeded } from '../../harness/simulation/budget.ts';
 import type { World } from '../../harness/world.ts';
 import { unreliableNetwork } from '../contract/network.ts';
-import { agreement } from '../contract/raft.ts';
+import { agreement } from '../raft/contract.ts';
 import { PropertyViolated } from './failure.ts';
 import type { FinalPhase } from './final-phase.ts';
 import type { LabTest, ProgressUnder } from './lab-test.ts';

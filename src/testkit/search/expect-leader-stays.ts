@@ -1,6 +1,6 @@
 import type { Rule } from '../../base/contract.ts';
 import { drawsHolds } from '../../harness/holds.ts';
-import { termStability } from '../contract/raft.ts';
+import { termStability } from '../raft/contract.ts';
 import type { ServerGroup } from '../servers/server-group.ts';
 
 /** An election or two may still come from an RPC that was lost or delayed earlier. */

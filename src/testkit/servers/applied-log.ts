@@ -3,11 +3,11 @@ import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
 import { abbreviate } from '../../harness/trace/abbreviate.ts';
 import type { SnapshotSighting } from '../../sdk/programs/observe-raft.ts';
-import { applyOrder, stateMachineSafety } from '../contract/raft.ts';
 import type { Action } from '../lab-test/actions/action.ts';
 import { type Clock, type Evidence, evidence, PropertyViolated, type Sighting } from '../lab-test/failure.ts';
 import type { Observation } from '../lab-test/observations/observation.ts';
 import { cut } from '../lab-test/observations/queries.ts';
+import { applyOrder, stateMachineSafety } from '../raft/contract.ts';
 
 /** The command that a group has agreed on at an index: the first that any server applied there. */
 interface Chosen {

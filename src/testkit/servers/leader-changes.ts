@@ -1,6 +1,6 @@
 import type { RandomStream } from '../../base/random.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import { serversKeepUp } from '../contract/raft.ts';
+import { serversKeepUp } from '../raft/contract.ts';
 import { idsOf } from './cluster.ts';
 import type { ServerGroup } from './server-group.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { STEP_RULES } from '../../../src/testkit/servers/rules/statements.ts';
+import { STEP_RULES } from '../../../src/testkit/raft/step-rules/statements.ts';
 import { labs } from '../../cli/in-process.ts';
 import { buggyReference, commitsOldTerms, votesTwice } from '../../scenario/search/buggy.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { CommandLog } from '../../../src/labs/raft/command-log.ts';
-import { RaftEvents, verdict } from './raft-events.ts';
+import { RaftEvents, verdict } from '../testkit/raft/raft-events.ts';
 
 function group(): { events: RaftEvents; log: CommandLog } {
   let log!: CommandLog;

@@ -3,7 +3,7 @@ import { showPath } from '../../../harness/nodes/variables/value.ts';
 import type { Action } from '../../../testkit/lab-test/actions/action.ts';
 import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
-import { termIn } from '../../../testkit/servers/messages/call.ts';
+import { termIn } from '../../../testkit/raft/messages/call.ts';
 import {
   type AnsweredCall,
   answeredCalls,

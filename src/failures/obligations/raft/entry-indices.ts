@@ -2,7 +2,7 @@ import { showPath, showValue } from '../../../harness/nodes/variables/value.ts';
 import type { Action } from '../../../testkit/lab-test/actions/action.ts';
 import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
-import { marksIn } from '../../../testkit/servers/rules/marks.ts';
+import { marksIn } from '../../../testkit/raft/step-rules/marks.ts';
 import { asValue, overlaps, type Path, type Variable, variableAt } from '../../own-code/variable.ts';
 import { entriesField, groupOf, type RaftCall, raftCalls } from '../../record/raft-calls.ts';
 import { consequence, type KeyEvent, mistake, seen, stepsOf } from '../obligation.ts';

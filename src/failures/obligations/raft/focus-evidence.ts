@@ -1,6 +1,6 @@
-import { applyOrder, persistBeforeReply, startContract, stateMachineSafety } from '../../../testkit/contract/raft.ts';
 import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
+import { applyOrder, persistBeforeReply, startContract, stateMachineSafety } from '../../../testkit/raft/contract.ts';
 import { raftCalls } from '../../record/raft-calls.ts';
 import type { Focus } from '../../slice/focus.ts';
 import type { KeyEvent, ToldFailure } from '../obligation.ts';

@@ -1,7 +1,7 @@
 import { showPath } from '../../../harness/nodes/variables/value.ts';
 import type { Action } from '../../../testkit/lab-test/actions/action.ts';
 import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
-import { mayBePartial, termIn } from '../../../testkit/servers/messages/call.ts';
+import { mayBePartial, termIn } from '../../../testkit/raft/messages/call.ts';
 import { type Path, type Variable, variableAt } from '../../own-code/variable.ts';
 import { type AnsweredCall, answeredCalls, raftCalls } from '../../record/raft-calls.ts';
 import { SlicedRun } from '../../slice/sliced-run.ts';

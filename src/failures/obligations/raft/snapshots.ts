@@ -1,10 +1,10 @@
 import { showPath } from '../../../harness/nodes/variables/value.ts';
 import type { Action } from '../../../testkit/lab-test/actions/action.ts';
-import type { SnapshotData } from '../../../testkit/lab-test/actions/snapshots.ts';
 import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
-import { parseMessage } from '../../../testkit/servers/messages/parse-message.ts';
-import { marksIn } from '../../../testkit/servers/rules/marks.ts';
+import type { SnapshotData } from '../../../testkit/raft/actions/snapshots.ts';
+import { parseMessage } from '../../../testkit/raft/messages/parse-message.ts';
+import { marksIn } from '../../../testkit/raft/step-rules/marks.ts';
 import { fieldsOf, type Variable, variableAt } from '../../own-code/variable.ts';
 import { hasDisks } from '../../record/completeness.ts';
 import { type RaftCall, raftCalls } from '../../record/raft-calls.ts';

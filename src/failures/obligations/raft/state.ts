@@ -1,8 +1,8 @@
 import { showPath } from '../../../harness/nodes/variables/value.ts';
-import { durability } from '../../../testkit/contract/raft.ts';
 import type { Action } from '../../../testkit/lab-test/actions/action.ts';
 import { isSeenLeader, type RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
+import { durability } from '../../../testkit/raft/contract.ts';
 import { asValue, variableAt } from '../../own-code/variable.ts';
 import { groupOf, raftCalls, raftGroups } from '../../record/raft-calls.ts';
 import { isSameField } from '../../slice/sources.ts';

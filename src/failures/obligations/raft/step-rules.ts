@@ -1,3 +1,6 @@
+import type { Action } from '../../../testkit/lab-test/actions/action.ts';
+import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
+import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import {
   electionSafety,
   leaderNeedsMajority,
@@ -5,11 +8,8 @@ import {
   onlyLeadersSend,
   termMonotonic,
   voteOnce,
-} from '../../../testkit/contract/raft.ts';
-import type { Action } from '../../../testkit/lab-test/actions/action.ts';
-import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
-import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
-import type { Suspicion } from '../../../testkit/servers/rules/group-model.ts';
+} from '../../../testkit/raft/contract.ts';
+import type { Suspicion } from '../../../testkit/raft/step-rules/group-model.ts';
 import { raftCalls } from '../../record/raft-calls.ts';
 import {
   asCause,

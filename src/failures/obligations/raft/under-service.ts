@@ -1,4 +1,4 @@
-import { applyOrder, leaderCompleteness, stateMachineSafety } from '../../../testkit/contract/raft.ts';
+import { applyOrder, leaderCompleteness, stateMachineSafety } from '../../../testkit/raft/contract.ts';
 import { hasService } from '../../record/requests.ts';
 import { raftWaits } from '../../waits/raft-waits.ts';
 import { type Facts, firstBroken, type Proof } from '../obligation.ts';

@@ -1,4 +1,7 @@
 import type { Rule } from '../../../base/contract.ts';
+import type { Action } from '../../../testkit/lab-test/actions/action.ts';
+import type { Evidence } from '../../../testkit/lab-test/failure.ts';
+import { isSeenLeader, type RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import {
   applyOrder,
   commitNeedsMajority,
@@ -6,10 +9,7 @@ import {
   leaderCompleteness,
   leaderNeedsMajority,
   stateMachineSafety,
-} from '../../../testkit/contract/raft.ts';
-import type { Action } from '../../../testkit/lab-test/actions/action.ts';
-import type { Evidence } from '../../../testkit/lab-test/failure.ts';
-import { isSeenLeader, type RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
+} from '../../../testkit/raft/contract.ts';
 import { showCommand } from '../../record/describe-step.ts';
 import { groupOf, raftCalls } from '../../record/raft-calls.ts';
 import { consequence, firstOf, seen } from '../obligation.ts';

@@ -1,5 +1,5 @@
 import { groupBy } from '../../../base/group-by.ts';
-import { immutableHistory, membership, replicaAgreement } from '../../../testkit/contract/shardctrler.ts';
+import { immutableHistory, membership, replicaAgreement } from '../../../labs/shardctrler/contract.ts';
 import type { Action } from '../../../testkit/lab-test/actions/action.ts';
 import type { Json, RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';

@@ -1,8 +1,8 @@
 import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
-import { commitNeedsMajority } from '../../../testkit/contract/raft.ts';
 import { cut } from '../../../testkit/lab-test/observations/queries.ts';
+import { commitNeedsMajority } from '../../../testkit/raft/contract.ts';
 import type { RaftCluster } from '../cluster.ts';
 
 /**

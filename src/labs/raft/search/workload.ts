@@ -1,7 +1,7 @@
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
-import { agreement, startContract } from '../../../testkit/contract/raft.ts';
 import { cut } from '../../../testkit/lab-test/observations/queries.ts';
+import { agreement, startContract } from '../../../testkit/raft/contract.ts';
 import type { Draws } from '../../../testkit/search/draws.ts';
 import type { RaftCluster } from '../cluster.ts';
 import { CommitReach } from './commit-reach.ts';

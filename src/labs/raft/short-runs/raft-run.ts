@@ -1,10 +1,10 @@
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
-import { leaderElection, stateMachineSafety } from '../../../testkit/contract/raft.ts';
 import type { FinalPhase } from '../../../testkit/lab-test/final-phase.ts';
 import type { ShortRun } from '../../../testkit/lab-test/lab-test.ts';
+import { leaderElection, stateMachineSafety } from '../../../testkit/raft/contract.ts';
+import { RuleWatch } from '../../../testkit/raft/step-rules/rule-watch.ts';
 import { Counterexamples } from '../../../testkit/search/counterexamples/counterexamples.ts';
 import type { MoveOptions } from '../../../testkit/search/counterexamples/two-quorums.ts';
-import { RuleWatch } from '../../../testkit/servers/rules/rule-watch.ts';
 import { repair } from '../../../testkit/servers/server-group.ts';
 import type { RaftCluster } from '../cluster.ts';
 import type { Features } from '../features.ts';

@@ -1,4 +1,4 @@
-import { leaderCompleteness, logCompaction, snapshotTransfer } from '../../../testkit/contract/raft.ts';
+import { leaderCompleteness, logCompaction, snapshotTransfer } from '../../../testkit/raft/contract.ts';
 import { beyondCourse, type TestDefinition, TestList, USUAL_YEAR } from '../../../testkit/verbs.ts';
 import type { RaftCluster } from '../cluster.ts';
 import { RAFT, type RaftScenario } from '../lab.ts';

@@ -1,6 +1,6 @@
 import { SHARDS } from '../../../sdk/shardctrler.ts';
-import { exactPlacement, immutableHistory } from '../../../testkit/contract/shardctrler.ts';
 import { expectNewConfig, expectSame } from '../config-rules.ts';
+import { exactPlacement, immutableHistory } from '../contract.ts';
 import type { Tester } from './tester.ts';
 
 /** Five groups that join when there are ten already, so that no shard needs to move. */

@@ -1,9 +1,9 @@
 import { type Config, SHARDS } from '../../../sdk/shardctrler.ts';
-import { minimalTransfer } from '../../../testkit/contract/shardctrler.ts';
 import { goingOn } from '../../../testkit/lab-test/checks.ts';
 import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import { answerOf } from '../../../testkit/lab-test/observations/config-values.ts';
 import { about, movedShards } from '../config-rules.ts';
+import { minimalTransfer } from '../contract.ts';
 import type { Tester } from './tester.ts';
 
 /** The largest share of one of three groups. */

@@ -1,5 +1,5 @@
-import { leaderElection } from '../../../testkit/contract/raft.ts';
-import { replicaAgreement } from '../../../testkit/contract/shardctrler.ts';
+import { leaderElection } from '../../../testkit/raft/contract.ts';
+import { replicaAgreement } from '../contract.ts';
 import { LATE_GIDS } from './test-basic.ts';
 import type { Tester } from './tester.ts';
 

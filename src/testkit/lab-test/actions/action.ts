@@ -1,11 +1,11 @@
 import { type Valued, wordsIn } from '../../../base/wording-table.ts';
+import { ELECTION_ACTIONS } from '../../raft/actions/elections.ts';
+import { REPLICATION_ACTIONS } from '../../raft/actions/replication.ts';
+import { SNAPSHOT_ACTIONS } from '../../raft/actions/snapshots.ts';
 import type { NodeName } from '../observations/kind.ts';
 import { CALL_ACTIONS } from './calls.ts';
-import { ELECTION_ACTIONS } from './elections.ts';
 import { JOB_ACTIONS } from './jobs.ts';
-import { REPLICATION_ACTIONS } from './replication.ts';
 import { SERVICE_ACTIONS } from './services.ts';
-import { SNAPSHOT_ACTIONS } from './snapshots.ts';
 
 /** The closed list of what evidence and explanations can say about a step. */
 const ACTIONS = {

@@ -1,10 +1,10 @@
 // Amounts that are over or under a limit: of messages, of saved data, and of things that a lab demands.
 
 import { Disk } from '../../../harness/storage/disk.ts';
+import { lastIndexIn } from '../../raft/observations/raft-queries.ts';
 import type { RecordedRun } from '../observed-run/recorded-run.ts';
 import { kind, type NodeName, type Words } from './kind.ts';
 import { endedCalls, idsOf, isCut, savedSnapshot } from './queries.ts';
-import { lastIndexIn } from './raft-queries.ts';
 
 type SavedPart = 'state' | 'snapshot' | 'both';
 

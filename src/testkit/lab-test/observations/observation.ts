@@ -1,24 +1,24 @@
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { World } from '../../../harness/world.ts';
+import { ELECTIONS } from '../../raft/observations/elections.ts';
+import { LOGS } from '../../raft/observations/logs.ts';
+import { VOTES } from '../../raft/observations/votes.ts';
 import { RecordedRun } from '../observed-run/recorded-run.ts';
 import type { RecordedMessage, RunRecord } from '../observed-run/run-record.ts';
 import { ANOMALIES } from './anomalies.ts';
 import { CALLS } from './calls.ts';
 import { CONFIGURATIONS } from './configurations.ts';
 import { COUNTER } from './counter.ts';
-import { ELECTIONS } from './elections.ts';
 import { GLOMERS } from './glomers.ts';
 import { JOBS } from './jobs.ts';
 import { KEY_VALUE } from './key-value.ts';
 import type { Kind, Words } from './kind.ts';
 import { LIMITS } from './limits.ts';
-import { LOGS } from './logs.ts';
 import { cut, ROUNDING_MS } from './queries.ts';
 import { REPLICATION } from './replication.ts';
 import { SHARDS } from './shards.ts';
 import { SPECIFICATIONS } from './specifications.ts';
 import { STUDENT_VALUES } from './student-values.ts';
-import { VOTES } from './votes.ts';
 
 /** The closed list of what a check can report. Reports and run folders have these names. */
 export const KINDS = {

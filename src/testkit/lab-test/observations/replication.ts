@@ -1,9 +1,9 @@
 // Whether the requests of clients go through the log of a replicated service.
 
+import { lastIndexIn } from '../../raft/observations/raft-queries.ts';
 import { aCall, isCall, type NamedCall, type ReturnedCall, returnsOf, showCall, showReturn } from './calls.ts';
 import { kind, type NodeName, seconds } from './kind.ts';
 import { callsOf, stepsOf } from './queries.ts';
-import { lastIndexIn } from './raft-queries.ts';
 
 export const REPLICATION = {
   /** `read` is the last of the reads that have looked for the `text` of the write. */

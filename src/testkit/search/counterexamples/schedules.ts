@@ -1,5 +1,5 @@
-import type { Premise } from '../../servers/rules/premises.ts';
-import type { StepRuleName } from '../../servers/rules/statements.ts';
+import type { Premise } from '../../raft/step-rules/premises.ts';
+import type { StepRuleName } from '../../raft/step-rules/statements.ts';
 import type { Move, Role } from './two-quorums.ts';
 
 /** The counterexample that the proof of some rules guards against. A change of this table gives a seed another run. */

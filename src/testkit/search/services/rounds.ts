@@ -1,5 +1,5 @@
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
-import { serversKeepUp } from '../../contract/raft.ts';
+import { serversKeepUp } from '../../raft/contract.ts';
 import type { Cluster, Nodes } from '../../servers/cluster.ts';
 import type { ServerGroup } from '../../servers/server-group.ts';
 import { premisesFor } from '../counterexamples/schedules.ts';

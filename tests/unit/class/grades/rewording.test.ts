@@ -9,8 +9,8 @@ import { unsupportedGo } from '../../../../src/languages/go/build/toolchain.ts';
 import { blameHarness } from '../../../../src/runner/execution/machine-errors.ts';
 import { unbuiltRun } from '../../../../src/runner/execution/unbuilt-run.ts';
 import { unfinishedBuild } from '../../../../src/runner/submission/unfinished-build.ts';
-import { electionSafety } from '../../../../src/testkit/contract/raft.ts';
 import { explainDeath } from '../../../../src/testkit/lab-test/explain-death.ts';
+import { electionSafety } from '../../../../src/testkit/raft/contract.ts';
 import { unbuiltStatus } from '../../../unbuilt-status.ts';
 import { recordOf, run, SPEC } from './small-class.ts';
 

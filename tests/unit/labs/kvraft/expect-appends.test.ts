@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { KvHistory } from '../../../../src/checker/kv-history.ts';
 import { expectAppends } from '../../../../src/labs/kvraft/expect-appends.ts';
-import { verdict } from '../raft-events.ts';
+import { verdict } from '../../testkit/raft/raft-events.ts';
 
 function of(value: string, ...appends: string[][]): unknown {
   return verdict(() =>

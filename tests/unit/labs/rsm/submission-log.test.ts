@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { SubmissionLog } from '../../../../src/labs/rsm/cluster.ts';
-import { verdict } from '../raft-events.ts';
+import { verdict } from '../../testkit/raft/raft-events.ts';
 
 /** Requests to add one, one after the other, with the sums that they returned; undefined: it failed. */
 function oneAfterTheOther(...sums: readonly (number | undefined)[]): unknown {

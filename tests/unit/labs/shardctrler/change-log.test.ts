@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { type Change, ChangeLog } from '../../../../src/labs/shardctrler/change-log.ts';
 import type { Config } from '../../../../src/sdk/shardctrler.ts';
-import { verdict } from '../raft-events.ts';
+import { verdict } from '../../testkit/raft/raft-events.ts';
 
 const joinOne: Change = { op: 'join', groups: { 1: ['1'] } };
 const joinTwo: Change = { op: 'join', groups: { 2: ['2'] } };

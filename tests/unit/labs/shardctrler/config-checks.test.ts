@@ -12,7 +12,7 @@ import {
 } from '../../../../src/labs/shardctrler/config-rules.ts';
 import { type Config, SHARDS } from '../../../../src/sdk/shardctrler.ts';
 import { checkProperty } from '../../../property.ts';
-import { verdict } from '../raft-events.ts';
+import { verdict } from '../../testkit/raft/raft-events.ts';
 
 function config(num: number, gids: readonly number[], shards: readonly number[]): Config {
   return { num, shards: [...shards], groups: Object.fromEntries(gids.map((gid) => [gid, [`server of ${gid}`]])) };

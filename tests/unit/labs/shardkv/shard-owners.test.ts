@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { KvHistory } from '../../../../src/checker/kv-history.ts';
 import { ShardOwners } from '../../../../src/labs/shardkv/shard-owners.ts';
-import { RaftEvents, verdict } from '../raft-events.ts';
+import { RaftEvents, verdict } from '../../testkit/raft/raft-events.ts';
 
 /** One server of group 100, one of group 101, and two clerks that get one key. */
 const [FIRST, SECOND, CLERK, OTHER_CLERK] = [0, 1, 2, 3];

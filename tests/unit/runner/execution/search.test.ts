@@ -8,9 +8,9 @@ import { Search } from '../../../../src/runner/execution/search/search.ts';
 import { withSearchRuns } from '../../../../src/runner/execution/search/search-runs.ts';
 import { parseToken, tokenOf } from '../../../../src/runner/execution/token.ts';
 import { EMPTY_RUN } from '../../../../src/runner/verdict/run-result.ts';
+import { STEP_RULES } from '../../../../src/testkit/raft/step-rules/statements.ts';
 import { aimOf } from '../../../../src/testkit/search/counterexamples/aim-of.ts';
 import { premisesAgainst } from '../../../../src/testkit/search/counterexamples/schedules.ts';
-import { STEP_RULES } from '../../../../src/testkit/servers/rules/statements.ts';
 import { folderWith } from '../../../cli/labs.ts';
 
 const course = findCourse('2026');

@@ -1,11 +1,11 @@
-import { newRpc, type Rpc } from '../../../src/harness/network/rpc.ts';
-import { SimNode } from '../../../src/harness/nodes/sim-node.ts';
-import type { Observer } from '../../../src/harness/observer.ts';
-import { PropertyViolated } from '../../../src/testkit/lab-test/failure.ts';
-import { worded } from '../../../src/testkit/lab-test/worded.ts';
-import { ElectionSafety } from '../../../src/testkit/servers/invariants/election-safety.ts';
-import type { MessageReader } from '../../../src/testkit/servers/messages/message-reader.ts';
-import { MessageWatch } from '../../../src/testkit/servers/messages/message-watch.ts';
+import { newRpc, type Rpc } from '../../../../src/harness/network/rpc.ts';
+import { SimNode } from '../../../../src/harness/nodes/sim-node.ts';
+import type { Observer } from '../../../../src/harness/observer.ts';
+import { PropertyViolated } from '../../../../src/testkit/lab-test/failure.ts';
+import { worded } from '../../../../src/testkit/lab-test/worded.ts';
+import { ElectionSafety } from '../../../../src/testkit/raft/invariants/election-safety.ts';
+import type { MessageReader } from '../../../../src/testkit/raft/messages/message-reader.ts';
+import { MessageWatch } from '../../../../src/testkit/raft/messages/message-watch.ts';
 
 /** The events of a Raft group, reported to one invariant as the world reports them. */
 export class RaftEvents {

@@ -1,5 +1,5 @@
 import { type Clause, Contract, type Rule } from '../../base/contract.ts';
-import { NETWORK } from './network.ts';
+import { NETWORK } from '../contract/network.ts';
 
 export const RAFT: Contract = new Contract('raft', 'Raft', [NETWORK]);
 

@@ -1,9 +1,9 @@
 // What the verifiers ask about the Raft servers of a recorded run.
 
-import type { RecordedRun } from '../observed-run/recorded-run.ts';
-import type { RecordedStep, TextId } from '../observed-run/run-record.ts';
-import type { NodeName } from './kind.ts';
-import { endedCalls, fieldsOf, idsOf, isCut, parsed, stepsOf } from './queries.ts';
+import type { NodeName } from '../../lab-test/observations/kind.ts';
+import { endedCalls, fieldsOf, idsOf, isCut, parsed, stepsOf } from '../../lab-test/observations/queries.ts';
+import type { RecordedRun } from '../../lab-test/observed-run/recorded-run.ts';
+import type { RecordedStep, TextId } from '../../lab-test/observed-run/run-record.ts';
 
 /** Empty unless the text is a JSON object that the record has not cut. */
 export function fieldsIn(run: RecordedRun, text: TextId | undefined): Record<string, unknown> {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { Rpc } from '../../../src/harness/network/rpc.ts';
-import type { ReadingCertainty } from '../../../src/testkit/servers/messages/call.ts';
-import { messageOf } from '../../../src/testkit/servers/messages/message.ts';
-import { MessageWatch } from '../../../src/testkit/servers/messages/message-watch.ts';
+import type { Rpc } from '../../../../src/harness/network/rpc.ts';
+import type { ReadingCertainty } from '../../../../src/testkit/raft/messages/call.ts';
+import { messageOf } from '../../../../src/testkit/raft/messages/message.ts';
+import { MessageWatch } from '../../../../src/testkit/raft/messages/message-watch.ts';
 import { appendArgs, RaftEvents, voteArgs } from './raft-events.ts';
 
 type Request = readonly [method: string, args: object];

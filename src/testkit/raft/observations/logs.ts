@@ -1,11 +1,12 @@
 import { showNumber } from '../../../base/show-number.ts';
+
 // What Raft's servers apply, and at which indices.
 
-import type { RecordedRun } from '../observed-run/recorded-run.ts';
-import { isResult } from './calls.ts';
+import { isResult } from '../../lab-test/observations/calls.ts';
+import { kind, type NodeName, seconds } from '../../lab-test/observations/kind.ts';
+import { callsOf, endedCalls, isSameText, stepsOf } from '../../lab-test/observations/queries.ts';
+import type { RecordedRun } from '../../lab-test/observed-run/recorded-run.ts';
 import { isShown } from './elections.ts';
-import { kind, type NodeName, seconds } from './kind.ts';
-import { callsOf, endedCalls, isSameText, stepsOf } from './queries.ts';
 import {
   answersOf,
   deliveredIn,

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { known } from '../../../src/base/assert.ts';
-import { answerTo } from '../../../src/testkit/servers/messages/call.ts';
-import type { Message } from '../../../src/testkit/servers/messages/message.ts';
-import { MessageReader } from '../../../src/testkit/servers/messages/message-reader.ts';
-import type { Step } from '../../../src/testkit/servers/messages/step.ts';
+import { known } from '../../../../src/base/assert.ts';
+import { answerTo } from '../../../../src/testkit/raft/messages/call.ts';
+import type { Message } from '../../../../src/testkit/raft/messages/message.ts';
+import { MessageReader } from '../../../../src/testkit/raft/messages/message-reader.ts';
+import type { Step } from '../../../../src/testkit/raft/messages/step.ts';
 
 const QUIET: Step = {
   event: 0,

@@ -1,5 +1,5 @@
 import { Contract, type Rule } from '../../base/contract.ts';
-import { REPLICATED } from './replicated.ts';
+import { REPLICATED } from '../../testkit/contract/replicated.ts';
 
 export const SHARDCTRLER: Contract = new Contract('shardctrler', 'Shard controller', [REPLICATED]);
 

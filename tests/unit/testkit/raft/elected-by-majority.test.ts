@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ElectedByMajority } from '../../../src/testkit/servers/invariants/elected-by-majority.ts';
+import { ElectedByMajority } from '../../../../src/testkit/raft/invariants/elected-by-majority.ts';
 import { RaftEvents, verdict, voteArgs } from './raft-events.ts';
 
 const group = () => new RaftEvents((events) => new ElectedByMajority(events, 5, events.reader), 5);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ElectionSafety } from '../../../src/testkit/servers/invariants/election-safety.ts';
+import { ElectionSafety } from '../../../../src/testkit/raft/invariants/election-safety.ts';
 import { RaftEvents, verdict } from './raft-events.ts';
 
 const group = () => new RaftEvents((clock) => new ElectionSafety(clock));

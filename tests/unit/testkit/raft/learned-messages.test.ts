@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import type { Rpc } from '../../../src/harness/network/rpc.ts';
-import { type Observer, ObserverList } from '../../../src/harness/observer.ts';
-import { ElectedByMajority } from '../../../src/testkit/servers/invariants/elected-by-majority.ts';
-import { OneSender } from '../../../src/testkit/servers/invariants/one-sender.ts';
-import { PersistBeforeReply } from '../../../src/testkit/servers/invariants/persist-before-reply.ts';
-import { TermMonotonic } from '../../../src/testkit/servers/invariants/term-monotonic.ts';
-import { VoteOnce } from '../../../src/testkit/servers/invariants/vote-once.ts';
-import { MessageWatch } from '../../../src/testkit/servers/messages/message-watch.ts';
+import type { Rpc } from '../../../../src/harness/network/rpc.ts';
+import { type Observer, ObserverList } from '../../../../src/harness/observer.ts';
+import { ElectedByMajority } from '../../../../src/testkit/raft/invariants/elected-by-majority.ts';
+import { OneSender } from '../../../../src/testkit/raft/invariants/one-sender.ts';
+import { PersistBeforeReply } from '../../../../src/testkit/raft/invariants/persist-before-reply.ts';
+import { TermMonotonic } from '../../../../src/testkit/raft/invariants/term-monotonic.ts';
+import { VoteOnce } from '../../../../src/testkit/raft/invariants/vote-once.ts';
+import { MessageWatch } from '../../../../src/testkit/raft/messages/message-watch.ts';
 import { RaftEvents, verdict } from './raft-events.ts';
 
 /** A way to say yes or no. `index` is that of the last entry that the server has. */

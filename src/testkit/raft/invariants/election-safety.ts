@@ -1,7 +1,7 @@
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
-import { electionSafety } from '../../contract/raft.ts';
 import { type Clock, evidence, PropertyViolated, type Sighting } from '../../lab-test/failure.ts';
+import { electionSafety } from '../contract.ts';
 
 /** Two servers of the group must never lead in the same term, at the same time or one after the other. */
 export class ElectionSafety implements Observer {

@@ -1,9 +1,9 @@
 // What Raft's servers ask of each other and reply: votes, and the requests of leaders.
 
-import type { RecordedRun } from '../observed-run/recorded-run.ts';
-import type { RecordedMessage } from '../observed-run/run-record.ts';
-import { kind, type NodeName } from './kind.ts';
-import { idsOf, stepsOf } from './queries.ts';
+import { kind, type NodeName } from '../../lab-test/observations/kind.ts';
+import { idsOf, stepsOf } from '../../lab-test/observations/queries.ts';
+import type { RecordedRun } from '../../lab-test/observed-run/recorded-run.ts';
+import type { RecordedMessage } from '../../lab-test/observed-run/run-record.ts';
 import { deliveredIn, electionOf, fieldsIn, mayHaveReached, mayMention, rolesOf, sinceBoot } from './raft-queries.ts';
 
 /** The messages that a node has sent, or has replied to, in an event. */

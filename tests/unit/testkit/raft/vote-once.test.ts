@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { VoteOnce } from '../../../src/testkit/servers/invariants/vote-once.ts';
+import { VoteOnce } from '../../../../src/testkit/raft/invariants/vote-once.ts';
 import { RaftEvents, verdict, voteArgs } from './raft-events.ts';
 
 const group = () => new RaftEvents((events) => new VoteOnce(events, events.elections, events.reader), 5);

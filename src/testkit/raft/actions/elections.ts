@@ -1,7 +1,7 @@
 // What a Raft server does about terms, votes and leadership.
 
 import { showNumber, showTimes } from '../../../base/show-number.ts';
-import type { NodeName } from '../observations/kind.ts';
+import type { NodeName } from '../../lab-test/observations/kind.ts';
 import { showUnsaved, type Unsaved } from '../observations/votes.ts';
 import { type Entry, type NamedPlace, showEntry, showPlace } from './entries.ts';
 

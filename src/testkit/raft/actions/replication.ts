@@ -1,7 +1,7 @@
 // What a Raft server does with the entries of its log. A `field` or a `variable` has the student's name.
 
 import { showNumber, showTimes } from '../../../base/show-number.ts';
-import type { NodeName } from '../observations/kind.ts';
+import type { NodeName } from '../../lab-test/observations/kind.ts';
 import { type Entry, type NamedPlace, showEntry, showPlace } from './entries.ts';
 
 /** An entry of the variable `log` that its leader has appended at the index `origin`. */

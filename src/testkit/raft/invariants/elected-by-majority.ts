@@ -1,7 +1,7 @@
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
-import { leaderNeedsMajority } from '../../contract/raft.ts';
 import { type Clock, evidence, PropertyViolated } from '../../lab-test/failure.ts';
+import { leaderNeedsMajority } from '../contract.ts';
 import type { MessageReader } from '../messages/message-reader.ts';
 
 /** Whoever leads in a term was granted the votes of a majority in that term. */

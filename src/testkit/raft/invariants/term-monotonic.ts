@@ -2,8 +2,8 @@ import { remembered } from '../../../base/remembered.ts';
 import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
-import { termMonotonic } from '../../contract/raft.ts';
 import { type Clock, evidence, PropertyViolated } from '../../lab-test/failure.ts';
+import { termMonotonic } from '../contract.ts';
 import { isShort, messageOf } from '../messages/message.ts';
 import type { MessageReader } from '../messages/message-reader.ts';
 

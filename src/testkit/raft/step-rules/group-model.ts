@@ -1,6 +1,6 @@
 import { known } from '../../../base/assert.ts';
 import type { Action } from '../../lab-test/actions/action.ts';
-import type { NamedPlace } from '../../lab-test/actions/entries.ts';
+import type { NamedPlace } from '../actions/entries.ts';
 import type { Call } from '../messages/call.ts';
 import type { Message } from '../messages/message.ts';
 import type { MessageReader } from '../messages/message-reader.ts';

@@ -1,8 +1,8 @@
 // What Raft's servers say about their terms and roles.
 
-import type { RecordedRun } from '../observed-run/recorded-run.ts';
-import { kind, type NodeName, seconds } from './kind.ts';
-import { idsOf, ROUNDING_MS, stepsOf } from './queries.ts';
+import { kind, type NodeName, seconds } from '../../lab-test/observations/kind.ts';
+import { idsOf, ROUNDING_MS, stepsOf } from '../../lab-test/observations/queries.ts';
+import type { RecordedRun } from '../../lab-test/observed-run/recorded-run.ts';
 import { answersOf, electionOf, isCutOff, mayMention, rolesOf } from './raft-queries.ts';
 
 /** What a server has last said of itself. One that is down, or whose getState returns a promise, has no term. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { TermMonotonic } from '../../../src/testkit/servers/invariants/term-monotonic.ts';
+import { TermMonotonic } from '../../../../src/testkit/raft/invariants/term-monotonic.ts';
 import { appendArgs, RaftEvents, verdict, voteArgs } from './raft-events.ts';
 
 const group = () => new RaftEvents((events) => new TermMonotonic(events, events.reader));

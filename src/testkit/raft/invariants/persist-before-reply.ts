@@ -3,13 +3,13 @@ import { remembered } from '../../../base/remembered.ts';
 import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
-import { persistBeforeReply } from '../../contract/raft.ts';
 import { type Clock, evidence, PropertyViolated } from '../../lab-test/failure.ts';
-import { showUnsaved, type Unsaved } from '../../lab-test/observations/votes.ts';
+import { persistBeforeReply } from '../contract.ts';
 import { Doubts } from '../messages/doubts.ts';
 import { type CarriedEntry, EntryReader, type Place } from '../messages/entry-reader.ts';
 import { messageOf } from '../messages/message.ts';
 import type { MessageReader } from '../messages/message-reader.ts';
+import { showUnsaved, type Unsaved } from '../observations/votes.ts';
 import type { ElectionSafety } from './election-safety.ts';
 
 /** Marks a fact that need not be persisted any more. */

@@ -1,6 +1,6 @@
 // What a Raft server does with snapshots.
 
-import type { NodeName } from '../observations/kind.ts';
+import type { NodeName } from '../../lab-test/observations/kind.ts';
 
 /** The data of a snapshot. No service has handed `foreign` data to Raft. */
 export type SnapshotData = 'empty' | 'foreign' | { upTo: number };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { PersistBeforeReply } from '../../../src/testkit/servers/invariants/persist-before-reply.ts';
+import { PersistBeforeReply } from '../../../../src/testkit/raft/invariants/persist-before-reply.ts';
 import { appendArgs, RaftEvents, verdict, voteArgs } from './raft-events.ts';
 
 const newGroup = () =>

@@ -1,7 +1,7 @@
 import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { Observer } from '../../../harness/observer.ts';
-import { onlyLeadersSend } from '../../contract/raft.ts';
 import { type Clock, evidence, PropertyViolated, type Sighting } from '../../lab-test/failure.ts';
+import { onlyLeadersSend } from '../contract.ts';
 import { isShort, messageOf } from '../messages/message.ts';
 import type { MessageReader } from '../messages/message-reader.ts';
 
