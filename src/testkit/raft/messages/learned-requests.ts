@@ -67,6 +67,10 @@ export class LearnedRequests {
     this.#servers = new Map(group.map((node) => [node, new Server()]));
   }
 
+  get isConfirmed(): boolean {
+    return this.#isConfirmed;
+  }
+
   /** False as long as servers might answer with requests of their own, so that a reply says nothing. */
   get answersInReplies(): boolean {
     return Boolean(this.#voteShape);

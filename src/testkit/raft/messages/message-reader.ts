@@ -4,7 +4,7 @@ import { answerTo, type Call, isAcceptedInTerm, isSureEnough, type ReadingCertai
 import { LearnedRequests } from './learned-requests.ts';
 import type { Message } from './message.ts';
 import { NamedVotes } from './named-votes.ts';
-import { namedKind, namedReplyTerm, readNames } from './paper-names.ts';
+import { hasFieldsOfGrant, namedKind, namedReplyTerm, readNames } from './paper-names.ts';
 import type { Step } from './step.ts';
 
 /** The servers that have voted for a candidate. Unless their replies are `named`, all count that are not known to have refused. */
@@ -31,7 +31,7 @@ export class MessageReader {
 
   /** Changes whenever an earlier reply may turn out to be a grant. */
   get revision(): number {
-    return this.learned.grants.revision;
+    return this.learned.grants.revision + Number(this.learned.isConfirmed);
   }
 
   /** @returns whether earlier messages are guessed differently now. */
@@ -70,6 +70,8 @@ export class MessageReader {
     const { learned } = this;
     const isLearned = () => learned.voteTerm(vote.message) === vote.term;
     if (!isLearned() || answerTo(vote, value).isAccepted === false) return () => false;
+    // A pre-vote may have the same fields, so only an election shows that this request is the real one.
+    if (hasFieldsOfGrant(vote.message, value)) return () => isLearned() && (learned.isConfirmed || undefined);
     const reply = learned.reply(vote.message, value, vote.term);
     return () => isLearned() && learned.grants.isYes(reply);
   }

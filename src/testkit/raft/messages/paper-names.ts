@@ -61,6 +61,12 @@ export function namedReplyTerm(message: Message, value: string): number | undefi
   return isWhole(term) ? term : undefined;
 }
 
+/** Tells whether a request of any name has the fields of RequestVote, and its reply says `voteGranted` in the same term. */
+export function hasFieldsOfGrant({ args }: Message, value: string): boolean {
+  const [request, reply] = [parseMessage(args), parseMessage(value)];
+  return request !== undefined && isPlainVote(request) && reply?.voteGranted === true && reply.term === request.term;
+}
+
 /** A RequestVote with any further field may be a pre-vote. */
 function isPlainVote(fields: Fields): boolean {
   return Object.keys(fields).sort().join() === VOTE_FIELDS && isWhole(fields.term) && isWhole(fields.candidateId);

@@ -7,7 +7,7 @@ import { PersistBeforeReply } from '../../../../src/testkit/raft/invariants/pers
 import { TermMonotonic } from '../../../../src/testkit/raft/invariants/term-monotonic.ts';
 import { VoteOnce } from '../../../../src/testkit/raft/invariants/vote-once.ts';
 import { MessageWatch } from '../../../../src/testkit/raft/messages/message-watch.ts';
-import { RaftEvents, verdict } from './raft-events.ts';
+import { RaftEvents, verdict, voteArgs } from './raft-events.ts';
 
 /** A way to say yes or no. `index` is that of the last entry that the server has. */
 type Answer = (isYes: boolean, term: number, index: number) => unknown;
@@ -146,6 +146,32 @@ describe.each(ANSWERS)('if the answer is %s', (_, answer) => {
       'server 2 replied before it persisted the entry at index 1',
       'legal',
     ]);
+  });
+});
+
+describe('if only the RPC lacks the name of the paper', () => {
+  /** Two candidates of the first term ask each other and server 2, and everybody says yes. */
+  const firstElection = (then: (group: Group, ask: (id: number, method: string) => Rpc[]) => void) =>
+    complaintOf(
+      (voteGranted, term) => ({ term, voteGranted }),
+      (group) => {
+        const ask = (id: number, method: string) => group.send(id, 1, method, voteArgs(1, id));
+        const [first, second] = [ask(0, 'P'), ask(1, 'P')];
+        for (const rpc of [first[1], second[0], first[2], second[2]]) group.answer(rpc, 1, true);
+        then(group, ask);
+      },
+    );
+
+  test('a second vote is noticed in the first election', () => {
+    expect(firstElection((group) => group.win(0, 1))).toBe('server 2 voted for two candidates in term 1');
+  });
+
+  test('two pre-votes with the same fields are no votes', () => {
+    const complaint = firstElection((group, ask) => {
+      group.answer(ask(0, 'R')[2], 1, true);
+      group.win(0, 1);
+    });
+    expect(complaint).toBe('legal');
   });
 });
 
