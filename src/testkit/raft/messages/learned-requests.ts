@@ -32,7 +32,7 @@ class Server {
   ledIn = 0;
   /** The number of messages that it has sent in its present term and role. */
   sent = 0;
-  /** The arguments of the requests that it has sent as a candidate. */
+  /** The methods and arguments of the requests that it has sent as a candidate. */
   readonly asked = new Set<string>();
   readonly candidacyIn = remembered((_term: number): Candidacy => ({ replies: [], wasAsked: false }));
   /** The servers that have answered a request of this one which could not be read. Each may have voted for it. */
@@ -217,13 +217,13 @@ export class LearnedRequests {
   #learnFromRequest({ from, method, args }: Message, server: Server): void {
     const contents = requestContents(args);
     // A candidate may repeat its request, even when the election is over.
-    if (contents === undefined || server.asked.has(args)) return;
+    if (contents === undefined || server.asked.has(method + args)) return;
     const sender = server.isLeader ? 'leader' : server.term > (this.#firstTerm ?? 0) ? 'candidate' : 'newcomer';
     const key = method + contents.shape;
     const shape = this.#shapes.get(key) ?? this.#add(key, method, sender);
     if (shape?.sender === sender) shape.term.learn(contents, from, server.term);
     else if (shape === undefined || shape === this.#voteShape) this.#voteShape = null;
-    if (shape?.sender === 'candidate') server.asked.add(args);
+    if (shape?.sender === 'candidate') server.asked.add(method + args);
   }
 
   #add(key: string, method: string, sender: Shape['sender']): Shape | undefined {
