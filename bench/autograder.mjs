@@ -6,9 +6,9 @@ import { once } from 'node:events';
 import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { packagePath } from '../dist/base/package-path.js';
-import { writeFiles } from '../dist/class/autograders/archives.js';
-import { gradescopeAutograder } from '../dist/class/autograders/autograder.js';
+import { packagePath } from '../src/base/package-path.ts';
+import { writeFiles } from '../src/class/autograders/archives.ts';
+import { gradescopeAutograder } from '../src/class/autograders/autograder.ts';
 import { memoryBytes, processTree } from './process-tree.mjs';
 import { sized } from './sized.mjs';
 

@@ -4,9 +4,9 @@
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Command } from 'commander';
-import { EXIT } from '../dist/base/errors.js';
-import { temporaryFolder } from '../dist/base/temporary-folder.js';
 import { wholeNumber } from '../scripts/whole-number.mjs';
+import { EXIT } from '../src/base/errors.ts';
+import { temporaryFolder } from '../src/base/temporary-folder.ts';
 import { chosenClone, userPath } from './bugs/chosen-clone.mjs';
 import { formatResult, formatTotals } from './bugs/format-results.mjs';
 import { measureMutants, measurePair } from './bugs/measure.mjs';

@@ -1,5 +1,5 @@
 // Consistency levels on long histories of a store with one copy: CPU time by level and kind of history.
-import { LEVELS } from '../dist/checker/registry.js';
+import { LEVELS } from '../src/checker/registry.ts';
 import { sized } from './sized.mjs';
 
 const OPERATIONS = sized(50_000, 100);

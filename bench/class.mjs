@@ -6,9 +6,9 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { EXIT, LabsError } from '../dist/base/errors.js';
-import { packagePath } from '../dist/base/package-path.js';
-import { lossesOf } from '../dist/class/grades/adjusted-points.js';
+import { EXIT, LabsError } from '../src/base/errors.ts';
+import { packagePath } from '../src/base/package-path.ts';
+import { lossesOf } from '../src/class/grades/adjusted-points.ts';
 import { userPath } from './bugs/chosen-clone.mjs';
 import { sized } from './sized.mjs';
 import { LABS } from './time-command.mjs';

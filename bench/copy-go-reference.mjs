@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { packagePath } from '../dist/base/package-path.js';
+import { packagePath } from '../src/base/package-path.ts';
 
 /**
  * Writes `go`, `go-2024` or `go-since-2025` as a whole module into a folder of that name, and returns the folder.

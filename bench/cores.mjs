@@ -3,10 +3,10 @@
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { LabsError } from '../dist/base/errors.js';
-import { packagePath } from '../dist/base/package-path.js';
-import { temporaryFolder } from '../dist/base/temporary-folder.js';
-import { WORKER_START_MS } from '../dist/round/test-round.js';
+import { LabsError } from '../src/base/errors.ts';
+import { packagePath } from '../src/base/package-path.ts';
+import { temporaryFolder } from '../src/base/temporary-folder.ts';
+import { WORKER_START_MS } from '../src/round/test-round.ts';
 import { userPath } from './bugs/chosen-clone.mjs';
 import { readSubjects } from './bugs/read-subjects.mjs';
 import { writeReferenceSubjects } from './bugs/reference-subjects.mjs';

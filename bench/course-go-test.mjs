@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import { LabsError } from '../dist/base/errors.js';
-import { findLabTree, folderOf, hasTesterOf2026 } from '../dist/languages/go/build/go-target.js';
+import { LabsError } from '../src/base/errors.ts';
+import { findLabTree, folderOf, hasTesterOf2026 } from '../src/languages/go/build/go-target.ts';
 import { GO_TEST } from './go-test.mjs';
 import { pairsOf } from './ports/pairs-of.mjs';
 

@@ -3,10 +3,10 @@
 // With LABS_BENCH_BASELINE it compares the CPU time of `labs go test` after an edit with that of another version.
 import { appendFileSync, cpSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { packagePath } from '../dist/base/package-path.js';
-import { temporaryFolder } from '../dist/base/temporary-folder.js';
-import { rootOf } from '../dist/languages/go/build/go-test/go-package.js';
-import { goFiles } from '../dist/languages/go/build/source-files.js';
+import { packagePath } from '../src/base/package-path.ts';
+import { temporaryFolder } from '../src/base/temporary-folder.ts';
+import { rootOf } from '../src/languages/go/build/go-test/go-package.ts';
+import { goFiles } from '../src/languages/go/build/source-files.ts';
 import { chosenClone, userPath } from './bugs/chosen-clone.mjs';
 import { LABS, timeCommand } from './time-command.mjs';
 

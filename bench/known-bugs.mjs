@@ -1,10 +1,10 @@
 // The known bugs of the labs in one list, split by lot into a half to work with and a half to measure with.
 
 import { createHash } from 'node:crypto';
-import { groupBy } from '../dist/base/group-by.js';
-import { definedTests } from '../dist/labs/registry.js';
-import { loadReference } from '../dist/round/selfcheck/load-reference.js';
-import { partOf } from '../dist/testkit/lab-test/lab-test.js';
+import { groupBy } from '../src/base/group-by.ts';
+import { definedTests } from '../src/labs/registry.ts';
+import { loadReference } from '../src/round/selfcheck/load-reference.ts';
+import { partOf } from '../src/testkit/lab-test/lab-test.ts';
 
 const load = (folder) => loadReference('planted-bugs', folder, 'index.ts');
 const [{ LAB_BUGS }, { REPORTED_BUGS }, { GO_BUGS }, { UNTIL_2024, SINCE_2025 }] = await Promise.all(

@@ -2,8 +2,8 @@
 // LABS_MEGABYTES sets the largest size.
 import { closeSync, openSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
-import { RandomStream } from '../dist/base/random.js';
-import { temporaryFolder } from '../dist/base/temporary-folder.js';
+import { RandomStream } from '../src/base/random.ts';
+import { temporaryFolder } from '../src/base/temporary-folder.ts';
 import { sized } from './sized.mjs';
 import { LABS, timeCommand } from './time-command.mjs';
 

@@ -1,6 +1,6 @@
 // npm run bench -- [--smallest] NAME [WORD…] runs a benchmark. README.md describes them.
-import { EXIT, LabsError } from '../dist/base/errors.js';
-import { printError } from '../dist/cli/print-error.js';
+import { EXIT, LabsError } from '../src/base/errors.ts';
+import { printError } from '../src/cli/print-error.ts';
 import { BENCHMARKS } from './benchmarks.mjs';
 
 // A benchmark measures real runs, in the processes of its command. `edit-loop` measures the cache and the background process.

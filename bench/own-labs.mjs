@@ -4,8 +4,8 @@
 import { appendFileSync, cpSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { packagePath } from '../dist/base/package-path.js';
-import { folderFor } from '../dist/runner/submission/languages.js';
+import { packagePath } from '../src/base/package-path.ts';
+import { folderFor } from '../src/runner/submission/languages.ts';
 import { median } from './median.mjs';
 import { sized } from './sized.mjs';
 import { LABS, timeCommand } from './time-command.mjs';

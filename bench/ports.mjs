@@ -3,10 +3,10 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command } from 'commander';
-import { EXIT, LabsError } from '../dist/base/errors.js';
-import { temporaryFolder } from '../dist/base/temporary-folder.js';
-import { findLabTree } from '../dist/languages/go/build/go-target.js';
 import { wholeNumber } from '../scripts/whole-number.mjs';
+import { EXIT, LabsError } from '../src/base/errors.ts';
+import { temporaryFolder } from '../src/base/temporary-folder.ts';
+import { findLabTree } from '../src/languages/go/build/go-target.ts';
 import { chosenClone, userPath } from './bugs/chosen-clone.mjs';
 import { writeReferenceSubjects } from './bugs/reference-subjects.mjs';
 import { compare, formatComparisons, summary } from './ports/compare.mjs';

@@ -4,12 +4,12 @@
 import { cpSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { Command } from 'commander';
-import { EXIT, LabsError } from '../dist/base/errors.js';
-import { packagePath } from '../dist/base/package-path.js';
-import { temporaryFolder } from '../dist/base/temporary-folder.js';
-import { loadReference } from '../dist/round/selfcheck/load-reference.js';
-import { writePatched } from '../dist/runner/submission/source-patch.js';
 import { wholeNumber } from '../scripts/whole-number.mjs';
+import { EXIT, LabsError } from '../src/base/errors.ts';
+import { packagePath } from '../src/base/package-path.ts';
+import { temporaryFolder } from '../src/base/temporary-folder.ts';
+import { loadReference } from '../src/round/selfcheck/load-reference.ts';
+import { writePatched } from '../src/runner/submission/source-patch.ts';
 import { chosenClone, userPath } from './bugs/chosen-clone.mjs';
 import { Student } from './edit-loop/student.mjs';
 import { median } from './median.mjs';

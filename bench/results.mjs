@@ -3,9 +3,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Command, Option } from 'commander';
-import { EXIT, LabsError } from '../dist/base/errors.js';
-import { packagePath } from '../dist/base/package-path.js';
-import { temporaryFolder } from '../dist/base/temporary-folder.js';
+import { EXIT, LabsError } from '../src/base/errors.ts';
+import { packagePath } from '../src/base/package-path.ts';
+import { temporaryFolder } from '../src/base/temporary-folder.ts';
 import { chosenClone, userPath } from './bugs/chosen-clone.mjs';
 import { histories } from './results/histories.mjs';
 import { withMachine } from './results/machine.mjs';

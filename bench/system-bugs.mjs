@@ -2,14 +2,14 @@
 // bugs of `labs compare --plant`, those of `unseen-systems` have no plan that is tuned to them. `3:power-cut:lecture`
 // tries only these two on bug 3, which saves time.
 
-import { findConditions, findSystem } from '../dist/cli/compare/compare-choice.js';
-import { runOnSeeds } from '../dist/cli/compare/compare-systems.js';
-import { bundleSystem } from '../dist/lectures/compare/bundle-system.js';
-import { plansFor } from '../dist/lectures/compare/fault-plans.js';
-import { planOf } from '../dist/lectures/compare/run-plan.js';
-import { playQuestion } from '../dist/lectures/play-question.js';
-import { LECTURES } from '../dist/lectures/registry.js';
-import { loadReference } from '../dist/round/selfcheck/load-reference.js';
+import { findConditions, findSystem } from '../src/cli/compare/compare-choice.ts';
+import { runOnSeeds } from '../src/cli/compare/compare-systems.ts';
+import { bundleSystem } from '../src/lectures/compare/bundle-system.ts';
+import { plansFor } from '../src/lectures/compare/fault-plans.ts';
+import { planOf } from '../src/lectures/compare/run-plan.ts';
+import { playQuestion } from '../src/lectures/play-question.ts';
+import { LECTURES } from '../src/lectures/registry.ts';
+import { loadReference } from '../src/round/selfcheck/load-reference.ts';
 import { sized } from './sized.mjs';
 
 /** System → its lecture, and its workloads. */

@@ -1,4 +1,4 @@
-import { packagePath } from '../dist/base/package-path.js';
+import { packagePath } from '../src/base/package-path.ts';
 import { childrenCpuSeconds } from './cpu-seconds.mjs';
 import { WatchedProcess } from './watched-process.mjs';
 

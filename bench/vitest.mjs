@@ -2,11 +2,11 @@
 import { appendFileSync, cpSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command } from 'commander';
-import { EXIT, LabsError } from '../dist/base/errors.js';
-import { packagePath } from '../dist/base/package-path.js';
-import { temporaryFolder } from '../dist/base/temporary-folder.js';
-import { runInit } from '../dist/cli/init/run-init.js';
 import { wholeNumber } from '../scripts/whole-number.mjs';
+import { EXIT, LabsError } from '../src/base/errors.ts';
+import { packagePath } from '../src/base/package-path.ts';
+import { temporaryFolder } from '../src/base/temporary-folder.ts';
+import { runInit } from '../src/cli/init/run-init.ts';
 import { median } from './median.mjs';
 import { sized } from './sized.mjs';
 import { LABS, timeCommand } from './time-command.mjs';

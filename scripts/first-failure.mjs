@@ -1,5 +1,5 @@
-import { runPlan } from '../dist/runner/execution/run-plan.js';
-import { VERDICTS } from '../dist/runner/verdict/points.js';
+import { runPlan } from '../src/runner/execution/run-plan.ts';
+import { VERDICTS } from '../src/runner/verdict/points.ts';
 
 /** Makes runs until one fails, and returns its result. A run without a verdict catches nothing. */
 export async function firstFailure(options) {

@@ -4,7 +4,7 @@
 import { appendFileSync, cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { packagePath } from '../dist/base/package-path.js';
+import { packagePath } from '../src/base/package-path.ts';
 
 const { values, positionals } = parseArgs({ options: { tester: { type: 'boolean' } }, allowPositionals: true });
 const [folder = '6.5840', ...styles] = positionals;

@@ -4,10 +4,10 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Argument, Command } from 'commander';
-import { packagePath } from '../dist/base/package-path.js';
-import { definedTests, PARTS } from '../dist/labs/registry.js';
-import { loadConfig } from '../dist/runner/config/load-config.js';
-import { findSubmission } from '../dist/runner/submission/find-submission.js';
+import { packagePath } from '../src/base/package-path.ts';
+import { definedTests, PARTS } from '../src/labs/registry.ts';
+import { loadConfig } from '../src/runner/config/load-config.ts';
+import { findSubmission } from '../src/runner/submission/find-submission.ts';
 import { firstFailure } from './first-failure.mjs';
 import { withChange } from './line-changes.mjs';
 import { diffOf, mutantsOf } from './mutants.mjs';

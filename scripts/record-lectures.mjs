@@ -2,11 +2,11 @@
 import { deepStrictEqual } from 'node:assert';
 import { mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { writeWhole } from '../dist/base/write-whole.js';
-import { loadSystemBugs } from '../dist/lectures/compare/system-bug.js';
-import { recordQuestion, ruleOffOf } from '../dist/lectures/play-question.js';
-import { recordingPath } from '../dist/lectures/recordings.js';
-import { LECTURES } from '../dist/lectures/registry.js';
+import { writeWhole } from '../src/base/write-whole.ts';
+import { loadSystemBugs } from '../src/lectures/compare/system-bug.ts';
+import { recordQuestion, ruleOffOf } from '../src/lectures/play-question.ts';
+import { recordingPath } from '../src/lectures/recordings.ts';
+import { LECTURES } from '../src/lectures/registry.ts';
 
 const bugs = await loadSystemBugs();
 for (const question of LECTURES.flatMap(({ questions }) => questions).filter(({ system }) => system.id === 'raft')) {

@@ -1,9 +1,9 @@
 // Looks for false alarms: `npm run soak -- --help`.
 import { join } from 'node:path';
 import { Command, InvalidArgumentError, Option } from 'commander';
-import { LabsError } from '../dist/base/errors.js';
-import { packagePath } from '../dist/base/package-path.js';
-import { usualJobs } from '../dist/runner/execution/usual-jobs.js';
+import { LabsError } from '../src/base/errors.ts';
+import { packagePath } from '../src/base/package-path.ts';
+import { usualJobs } from '../src/runner/execution/usual-jobs.ts';
 import { plantedBugs } from './rewrites/planted-bugs.mjs';
 import { REWRITE_NAMES } from './rewrites/rewrite.mjs';
 import { repeatTrial, soakRewrites } from './rewrites/soak-rewrites.mjs';

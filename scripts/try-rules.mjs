@@ -5,16 +5,16 @@
 
 import { statSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { LabsError } from '../dist/base/errors.js';
-import { explainRun } from '../dist/failures/explain/explain-run.js';
-import { accusationsIn } from '../dist/failures/obligations/accusations.js';
-import { loadCode } from '../dist/round/load-code.js';
-import { makePlan } from '../dist/round/plan/make-plan.js';
-import { runsOf } from '../dist/round/plan/plan.js';
-import { withHoldRuns } from '../dist/runner/execution/holds/hold-runs.js';
-import { TestRunner } from '../dist/runner/execution/test-runner.js';
-import { tokenOf } from '../dist/runner/execution/token.js';
-import { wasStopped } from '../dist/testkit/lab-test/only-repeats.js';
+import { LabsError } from '../src/base/errors.ts';
+import { explainRun } from '../src/failures/explain/explain-run.ts';
+import { accusationsIn } from '../src/failures/obligations/accusations.ts';
+import { loadCode } from '../src/round/load-code.ts';
+import { makePlan } from '../src/round/plan/make-plan.ts';
+import { runsOf } from '../src/round/plan/plan.ts';
+import { withHoldRuns } from '../src/runner/execution/holds/hold-runs.ts';
+import { TestRunner } from '../src/runner/execution/test-runner.ts';
+import { tokenOf } from '../src/runner/execution/token.ts';
+import { wasStopped } from '../src/testkit/lab-test/only-repeats.ts';
 
 /** Undefined if the run does not pass, and so says nothing about correct code. */
 async function complaintsAbout(plannedRun, runner, submission) {

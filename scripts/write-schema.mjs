@@ -1,7 +1,7 @@
 // Writes the JSON Schemas of the config and of the report from those that the program itself uses.
 import { writeFileSync } from 'node:fs';
-import { reportJsonSchema } from '../dist/report/schema.js';
-import { configJsonSchema } from '../dist/runner/config/schema.js';
+import { reportJsonSchema } from '../src/report/schema.ts';
+import { configJsonSchema } from '../src/runner/config/schema.ts';
 
 const write = (path, schema) => writeFileSync(path, `${JSON.stringify(schema, null, 2)}\n`);
 write('grading.schema.json', configJsonSchema());

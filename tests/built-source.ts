@@ -1,26 +1,8 @@
 import { execSync } from 'node:child_process';
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Plugin } from 'vitest/config';
 
 const ROOT = join(import.meta.dirname, '..');
-const [SOURCE, BUILT] = [join(ROOT, 'src/'), join(ROOT, 'dist/')];
-
-/**
- * Gives a test the built module when it imports one of `src`, and lets Node load it. Vitest would transform thousands of
- * modules, and turn every use of an import into a call of a getter.
- */
-export const builtSource: Plugin = {
-  name: 'built-source',
-  enforce: 'pre',
-  config: () => ({ test: { server: { deps: { external: [new RegExp(`^${BUILT.replaceAll(/\W/g, '\\$&')}`)] } } } }),
-  resolveId(name, importer = '') {
-    const path = join(importer, '..', name);
-    return name.startsWith('.') && path.startsWith(SOURCE)
-      ? join(BUILT, path.slice(SOURCE.length).replace(/\.ts$/, '.js'))
-      : undefined;
-  },
-};
 
 /** The folders and files that `npm run build` reads. */
 const INPUTS = [
@@ -35,7 +17,7 @@ const INPUTS = [
 ];
 
 /** The last step of the build writes this file, so an older one means that the build has not ended. */
-const LAST_OUTPUT = join(BUILT, 'NOTICES.txt');
+const LAST_OUTPUT = join(ROOT, 'dist', 'NOTICES.txt');
 
 const changedMs = (path: string) => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
 

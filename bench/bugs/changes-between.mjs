@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { sourceFiles } from '../../dist/languages/go/build/source-files.js';
+import { sourceFiles } from '../../src/languages/go/build/source-files.ts';
 import { codeLines } from './code-lines.mjs';
 
 const HUNK = /^@@ -(\d+)(?:,(\d+))? \+(\d+)(?:,(\d+))? @@/gm;

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { LabsError } from '../../dist/base/errors.js';
-import { packagePath } from '../../dist/base/package-path.js';
+import { LabsError } from '../../src/base/errors.ts';
+import { packagePath } from '../../src/base/package-path.ts';
 
 /** npm runs a script in the package's folder, and names the user's own in INIT_CWD. */
 export const userPath = (path) => resolve(process.env.INIT_CWD ?? '', path);

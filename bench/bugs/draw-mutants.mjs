@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { GO_SOURCES } from '../../dist/languages/go/build/go-sources.js';
-import { sourceFiles } from '../../dist/languages/go/build/source-files.js';
 import { mutantsOf } from '../../scripts/mutants.mjs';
+import { GO_SOURCES } from '../../src/languages/go/build/go-sources.ts';
+import { sourceFiles } from '../../src/languages/go/build/source-files.ts';
 import { codeLines } from './code-lines.mjs';
 
 const FUNCTION = /^func (?:\([^)]*\) )?(\w+)/;

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { EXIT } from '../../dist/base/errors.js';
+import { EXIT } from '../../src/base/errors.ts';
 import { LabsProcess } from './labs-process.mjs';
 import { failedTokenIn, reportsIn } from './reports.mjs';
 

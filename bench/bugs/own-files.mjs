@@ -1,7 +1,7 @@
 import { realpathSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { containsLab, findLabTree, folderOf, labFolders } from '../../dist/languages/go/build/go-target.js';
-import { sourceFiles } from '../../dist/languages/go/build/source-files.js';
+import { containsLab, findLabTree, folderOf, labFolders } from '../../src/languages/go/build/go-target.ts';
+import { sourceFiles } from '../../src/languages/go/build/source-files.ts';
 
 /** Files of the course's tester, and packages that the handout has complete. */
 const GIVEN =

@@ -1,10 +1,10 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import * as z from 'zod';
-import { LabsError } from '../../dist/base/errors.js';
-import { loadConfig } from '../../dist/runner/config/load-config.js';
-import { testsCalled } from '../../dist/runner/config/names.js';
-import { findSubmission } from '../../dist/runner/submission/find-submission.js';
+import { LabsError } from '../../src/base/errors.ts';
+import { loadConfig } from '../../src/runner/config/load-config.ts';
+import { testsCalled } from '../../src/runner/config/names.ts';
+import { findSubmission } from '../../src/runner/submission/find-submission.ts';
 import { ownFiles } from './own-files.mjs';
 
 /**
@@ -99,7 +99,7 @@ function labsOf(folder, parts) {
   return [...new Set(testsCalled(workspaceOf(folder).config.course, parts).map(({ entry }) => entry.name))];
 }
 
-/** @param {string} folder @returns {import('../../dist/round/plan/workspace.js').Workspace} */
+/** @param {string} folder @returns {import('../../src/round/plan/workspace.ts').Workspace} */
 export function workspaceOf(folder) {
   const submission = isFolder(folder) ? findSubmission(folder) : undefined;
   if (submission?.courseId === undefined)

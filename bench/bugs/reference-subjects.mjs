@@ -1,7 +1,7 @@
 import { renameSync } from 'node:fs';
 import { join } from 'node:path';
-import { loadReference } from '../../dist/round/selfcheck/load-reference.js';
-import { writePatched } from '../../dist/runner/submission/source-patch.js';
+import { loadReference } from '../../src/round/selfcheck/load-reference.ts';
+import { writePatched } from '../../src/runner/submission/source-patch.ts';
 import { changeFiles } from '../change-files.mjs';
 import { copyGoReference } from '../copy-go-reference.mjs';
 import { sized } from '../sized.mjs';

@@ -1,7 +1,7 @@
 // Decides what counts as the report of a bug.
-import { joinToken } from '../../dist/runner/execution/token.js';
-import { placesIn } from '../../dist/runner/submission/stack-map.js';
-import { VERDICTS } from '../../dist/runner/verdict/points.js';
+import { joinToken } from '../../src/runner/execution/token.ts';
+import { placesIn } from '../../src/runner/submission/stack-map.ts';
+import { VERDICTS } from '../../src/runner/verdict/points.ts';
 
 /**
  * A failure or a finding of one run.

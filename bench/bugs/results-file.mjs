@@ -1,5 +1,5 @@
 import { appendFileSync, readFileSync } from 'node:fs';
-import { LabsError } from '../../dist/base/errors.js';
+import { LabsError } from '../../src/base/errors.ts';
 
 /** @typedef {import('./measure.mjs').Result} Result */
 

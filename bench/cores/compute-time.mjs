@@ -1,4 +1,4 @@
-import { JOBS_FOR_TWO_BUILDS } from '../../dist/round/test-round.js';
+import { JOBS_FOR_TWO_BUILDS } from '../../src/round/test-round.ts';
 
 /**
  * A piece of work as `record.mjs` has written it. Its times count from the start of the command.

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { LabsError } from '../../dist/base/errors.js';
+import { LabsError } from '../../src/base/errors.ts';
 import { courseGoTests } from '../course-go-test.mjs';
 import { BUILD_ONLY, verdictsOf } from '../go-test.mjs';
 import { timeCommand } from '../time-command.mjs';

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { appendFileSync, cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import { shellWord } from '../../dist/base/shell-word.js';
+import { shellWord } from '../../src/base/shell-word.ts';
 import { childrenCpuSeconds } from '../cpu-seconds.mjs';
 import { ownCpuSeconds, peakBytes, processesWith, processTree, usedCpuSeconds } from '../process-tree.mjs';
 

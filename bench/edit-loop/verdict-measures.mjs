@@ -1,8 +1,8 @@
 // The measures of the two verdicts. Each part of a solution is a command of its own.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { EXIT, LabsError } from '../../dist/base/errors.js';
 import { withChange } from '../../scripts/line-changes.mjs';
+import { EXIT, LabsError } from '../../src/base/errors.ts';
 import { drawMutants } from '../bugs/draw-mutants.mjs';
 import { courseGoTests } from '../course-go-test.mjs';
 import { goTestSeconds } from './go-test-seconds.mjs';

@@ -1,7 +1,7 @@
 import { cpSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { LabsError } from '../../dist/base/errors.js';
 import { diffOf } from '../../scripts/mutants.mjs';
+import { LabsError } from '../../src/base/errors.ts';
 import { drawMutants } from '../bugs/draw-mutants.mjs';
 import { ownFiles } from '../bugs/own-files.mjs';
 import { changeFiles } from '../change-files.mjs';

@@ -1,9 +1,9 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { findCourse } from '../../dist/labs/courses/registry.js';
-import { courseOf, folderOf } from '../../dist/languages/go/build/go-target.js';
-import { testsCalled } from '../../dist/runner/config/names.js';
-import { goNames } from '../../dist/testkit/lab-test/lab-test.js';
+import { findCourse } from '../../src/labs/courses/registry.ts';
+import { courseOf, folderOf } from '../../src/languages/go/build/go-target.ts';
+import { testsCalled } from '../../src/runner/config/names.ts';
+import { goNames } from '../../src/testkit/lab-test/lab-test.ts';
 import { hashOf } from './hash-of.mjs';
 import { scriptOf } from './real-mapreduce.mjs';
 

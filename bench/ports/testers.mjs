@@ -1,12 +1,12 @@
 // Both testers yield a verdict for each pair that they are given.
 
 import { join, resolve } from 'node:path';
-import { EXIT } from '../../dist/base/errors.js';
-import { packagePath } from '../../dist/base/package-path.js';
-import { findLabTree, folderOf } from '../../dist/languages/go/build/go-target.js';
-import { loadCode } from '../../dist/round/load-code.js';
-import { planRuns } from '../../dist/runner/execution/plan.js';
-import { concernsOneLab } from '../../dist/runner/verdict/build-errors.js';
+import { EXIT } from '../../src/base/errors.ts';
+import { packagePath } from '../../src/base/package-path.ts';
+import { findLabTree, folderOf } from '../../src/languages/go/build/go-target.ts';
+import { loadCode } from '../../src/round/load-code.ts';
+import { planRuns } from '../../src/runner/execution/plan.ts';
+import { concernsOneLab } from '../../src/runner/verdict/build-errors.ts';
 import { LabsProcess } from '../bugs/labs-process.mjs';
 import { workspaceOf } from '../bugs/read-subjects.mjs';
 import { ResultsFile } from '../bugs/results-file.mjs';

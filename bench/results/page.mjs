@@ -1,4 +1,4 @@
-import { LabsError } from '../../dist/base/errors.js';
+import { LabsError } from '../../src/base/errors.ts';
 
 /**
  * Replaces the text between the two marks of a group.

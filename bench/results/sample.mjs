@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import * as z from 'zod';
-import { LabsError } from '../../dist/base/errors.js';
+import { LabsError } from '../../src/base/errors.ts';
 import { readSettings, readSubjects } from '../bugs/read-subjects.mjs';
 import { writeReferenceSubjects } from '../bugs/reference-subjects.mjs';
 

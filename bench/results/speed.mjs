@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import { EXIT, LabsError } from '../../dist/base/errors.js';
-import { groupBy } from '../../dist/base/group-by.js';
+import { EXIT, LabsError } from '../../src/base/errors.ts';
+import { groupBy } from '../../src/base/group-by.ts';
 import { courseGoTests } from '../course-go-test.mjs';
 import { Student } from '../edit-loop/student.mjs';
 import { fileOf, warmUp } from '../edit-loop/verdict-measures.mjs';

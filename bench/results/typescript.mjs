@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import { packagePath } from '../../dist/base/package-path.js';
-import { writePatched } from '../../dist/runner/submission/source-patch.js';
+import { packagePath } from '../../src/base/package-path.ts';
+import { writePatched } from '../../src/runner/submission/source-patch.ts';
 import { Student } from '../edit-loop/student.mjs';
 import { median } from '../median.mjs';
 import { sized } from '../sized.mjs';

@@ -1,10 +1,10 @@
 // Other names for what a solution declares, in both languages.
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { filesBelow } from '../../dist/base/files-below.js';
-import { packagePath } from '../../dist/base/package-path.js';
-import { remembered } from '../../dist/base/remembered.js';
-import { parse } from '../../dist/failures/source/parse.js';
+import { filesBelow } from '../../src/base/files-below.ts';
+import { packagePath } from '../../src/base/package-path.ts';
+import { remembered } from '../../src/base/remembered.ts';
+import { parse } from '../../src/failures/source/parse.ts';
 
 /** @typedef {import('./program.mjs').Program} Program */
 

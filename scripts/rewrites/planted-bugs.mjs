@@ -1,5 +1,5 @@
-import { loadReference } from '../../dist/round/selfcheck/load-reference.js';
-import { loadLabBugs } from '../../dist/round/selfcheck/planted-bug.js';
+import { loadReference } from '../../src/round/selfcheck/load-reference.ts';
+import { loadLabBugs } from '../../src/round/selfcheck/planted-bug.ts';
 
 /**
  * @typedef {object} PlantedBug

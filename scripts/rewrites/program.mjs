@@ -1,7 +1,7 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { filesBelow } from '../../dist/base/files-below.js';
-import { withTree } from '../../dist/failures/source/parse.js';
+import { filesBelow } from '../../src/base/files-below.ts';
+import { withTree } from '../../src/failures/source/parse.ts';
 
 /**
  * @typedef {import('@vscode/tree-sitter-wasm').Node} Node

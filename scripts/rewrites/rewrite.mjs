@@ -1,4 +1,4 @@
-import { RandomStream } from '../../dist/base/random.js';
+import { RandomStream } from '../../src/base/random.ts';
 import { GO } from './go.mjs';
 import { Program } from './program.mjs';
 import { TYPESCRIPT } from './typescript.mjs';

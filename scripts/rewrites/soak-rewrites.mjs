@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { IdleWorkers } from '../../dist/runner/execution/idle-workers.js';
+import { IdleWorkers } from '../../src/runner/execution/idle-workers.ts';
 import { FairTurns } from '../soak/fair-turns.mjs';
 import { drawTrial } from './trial.mjs';
 import { Workshop } from './workshop.mjs';

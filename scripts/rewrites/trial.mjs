@@ -1,5 +1,5 @@
-import { RandomStream } from '../../dist/base/random.js';
-import { shellWord } from '../../dist/base/shell-word.js';
+import { RandomStream } from '../../src/base/random.ts';
+import { shellWord } from '../../src/base/shell-word.ts';
 import { REWRITE_NAMES } from './rewrite.mjs';
 
 /**

@@ -1,6 +1,6 @@
 // Rewrites that keep the meaning of a solution in TypeScript.
 import { posix } from 'node:path';
-import { withFoundations } from '../../dist/testkit/lab-test/lab-entry.js';
+import { withFoundations } from '../../src/testkit/lab-test/lab-entry.ts';
 import { drawFileNaming, drawNaming, opaqueName, renameIdentifiers } from './names.mjs';
 import { above, below, field, insert, replace } from './program.mjs';
 

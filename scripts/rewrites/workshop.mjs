@@ -1,16 +1,16 @@
 import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { LabsError } from '../../dist/base/errors.js';
-import { addCauses } from '../../dist/failures/explain/add-causes.js';
-import { Explainer } from '../../dist/failures/explain/explainer.js';
-import { causesOf } from '../../dist/report/causes.js';
-import { makeDocument } from '../../dist/report/document.js';
-import { loadCode } from '../../dist/round/load-code.js';
-import { runContext } from '../../dist/round/plan/plan.js';
-import { openWorkspace } from '../../dist/round/plan/workspace.js';
-import { TestRunner } from '../../dist/runner/execution/test-runner.js';
-import { writePatched } from '../../dist/runner/submission/source-patch.js';
-import { VERDICTS } from '../../dist/runner/verdict/points.js';
+import { LabsError } from '../../src/base/errors.ts';
+import { addCauses } from '../../src/failures/explain/add-causes.ts';
+import { Explainer } from '../../src/failures/explain/explainer.ts';
+import { causesOf } from '../../src/report/causes.ts';
+import { makeDocument } from '../../src/report/document.ts';
+import { loadCode } from '../../src/round/load-code.ts';
+import { runContext } from '../../src/round/plan/plan.ts';
+import { openWorkspace } from '../../src/round/plan/workspace.ts';
+import { TestRunner } from '../../src/runner/execution/test-runner.ts';
+import { writePatched } from '../../src/runner/submission/source-patch.ts';
+import { VERDICTS } from '../../src/runner/verdict/points.ts';
 import { compare, PASSES } from './compare.mjs';
 import { rewrite } from './rewrite.mjs';
 

@@ -1,13 +1,13 @@
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { LabsError } from '../../dist/base/errors.js';
-import { filesBelow } from '../../dist/base/files-below.js';
-import { remembered } from '../../dist/base/remembered.js';
-import { COURSES, findCourse, UNNAMED_COURSE } from '../../dist/labs/courses/registry.js';
-import { makePlan } from '../../dist/round/plan/make-plan.js';
-import { expandParts, partsCalled } from '../../dist/runner/config/names.js';
-import { digestOf } from '../../dist/runner/submission/cache.js';
-import { partOf } from '../../dist/testkit/lab-test/lab-test.js';
+import { LabsError } from '../../src/base/errors.ts';
+import { filesBelow } from '../../src/base/files-below.ts';
+import { remembered } from '../../src/base/remembered.ts';
+import { COURSES, findCourse, UNNAMED_COURSE } from '../../src/labs/courses/registry.ts';
+import { makePlan } from '../../src/round/plan/make-plan.ts';
+import { expandParts, partsCalled } from '../../src/runner/config/names.ts';
+import { digestOf } from '../../src/runner/submission/cache.ts';
+import { partOf } from '../../src/testkit/lab-test/lab-test.ts';
 
 /**
  * @typedef {import('./designs.mjs').Design} Design

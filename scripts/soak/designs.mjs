@@ -4,11 +4,11 @@ import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { changeFiles } from '../../bench/change-files.mjs';
 import { publicHabits } from '../../bench/public-habits.mjs';
-import { packagePath } from '../../dist/base/package-path.js';
-import { COURSES } from '../../dist/labs/courses/registry.js';
-import { loadReference } from '../../dist/round/selfcheck/load-reference.js';
-import { writePatched } from '../../dist/runner/submission/source-patch.js';
-import { promptReplication } from '../../dist/testkit/contract/replicated.js';
+import { packagePath } from '../../src/base/package-path.ts';
+import { COURSES } from '../../src/labs/courses/registry.ts';
+import { loadReference } from '../../src/round/selfcheck/load-reference.ts';
+import { writePatched } from '../../src/runner/submission/source-patch.ts';
+import { promptReplication } from '../../src/testkit/contract/replicated.ts';
 import { COORDINATOR_RENAMES, OUTPUT_IN_MESSAGES } from './committing-coordinators.mjs';
 import {
   ONE_CALL_AT_A_TIME,

@@ -1,5 +1,5 @@
 import { randomInt } from 'node:crypto';
-import { groupsOf } from '../../dist/base/group-by.js';
+import { groupsOf } from '../../src/base/group-by.ts';
 
 /**
  * Shares time equally between groups of items, and in the same way within each group.

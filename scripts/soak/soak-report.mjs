@@ -1,7 +1,7 @@
-import { groupBy } from '../../dist/base/group-by.js';
-import { replayContext } from '../../dist/round/plan/replay-context.js';
-import { replayLine } from '../../dist/runner/execution/replay-line.js';
-import { VERDICTS } from '../../dist/runner/verdict/points.js';
+import { groupBy } from '../../src/base/group-by.ts';
+import { replayContext } from '../../src/round/plan/replay-context.ts';
+import { replayLine } from '../../src/runner/execution/replay-line.ts';
+import { VERDICTS } from '../../src/runner/verdict/points.ts';
 
 /** @typedef {import('./choose-targets.mjs').Target} Target */
 

@@ -1,12 +1,12 @@
 import { randomInt } from 'node:crypto';
-import { remembered } from '../../dist/base/remembered.js';
-import { loadCode } from '../../dist/round/load-code.js';
-import { runsOf } from '../../dist/round/plan/plan.js';
-import { IdleWorkers } from '../../dist/runner/execution/idle-workers.js';
-import { Search } from '../../dist/runner/execution/search/search.js';
-import { TestRunner } from '../../dist/runner/execution/test-runner.js';
-import { isSearch } from '../../dist/testkit/lab-test/lab-test.js';
-import { isRefuted } from '../../dist/testkit/lab-test/observations/observation.js';
+import { remembered } from '../../src/base/remembered.ts';
+import { loadCode } from '../../src/round/load-code.ts';
+import { runsOf } from '../../src/round/plan/plan.ts';
+import { IdleWorkers } from '../../src/runner/execution/idle-workers.ts';
+import { Search } from '../../src/runner/execution/search/search.ts';
+import { TestRunner } from '../../src/runner/execution/test-runner.ts';
+import { isSearch } from '../../src/testkit/lab-test/lab-test.ts';
+import { isRefuted } from '../../src/testkit/lab-test/observations/observation.ts';
 import { FairTurns } from './fair-turns.mjs';
 
 /**

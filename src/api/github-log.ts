@@ -1,4 +1,4 @@
-import type { Frame } from '../cli/vitest/messages.ts';
+import type { Frame } from './messages.ts';
 
 function isOnGithub(): boolean {
   return process.env.GITHUB_ACTIONS === 'true';

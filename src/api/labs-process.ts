@@ -1,8 +1,8 @@
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { text as readText } from 'node:stream/consumers';
-import type { Answers, ListedPart, Outcome } from '../cli/vitest/messages.ts';
 import { annotate, withoutCommands } from './github-log.ts';
+import type { Answers, ListedPart, Outcome } from './messages.ts';
 import { startProgram } from './start-program.ts';
 
 type Failure = Extract<Outcome, { verdict: 'failed' }>;

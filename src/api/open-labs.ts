@@ -1,9 +1,9 @@
 import { dirname, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { Outcome } from '../cli/vitest/messages.ts';
 import { type CommandOptions, flagsOf } from './command-options.ts';
 import { annotate, withoutCommands } from './github-log.ts';
 import { errorAt, LabsProcess } from './labs-process.ts';
+import type { Outcome } from './messages.ts';
 import type { TestMeta } from './watch-labs.ts';
 
 export { watchLabs } from './watch-labs.ts';

@@ -2,7 +2,6 @@ import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { SourceMap } from 'node:module';
 import { describe, expect, it } from 'vitest';
-import WebSocket from 'ws';
 import { packagePath } from '../../src/base/package-path.ts';
 import { folderWith, IDLE_RAFT } from './labs.ts';
 
@@ -15,7 +14,7 @@ class Debugger {
 
   constructor(socket: WebSocket) {
     this.#socket = socket;
-    socket.on('message', (data) => {
+    socket.addEventListener('message', ({ data }) => {
       const message = JSON.parse(String(data));
       if (message.method === undefined) return;
       this.#events.push(message);
@@ -68,7 +67,7 @@ export function makeRaft(env: { me: number }) {
       });
     });
     const socket = new WebSocket(url);
-    await new Promise((resolve) => socket.once('open', resolve));
+    await new Promise((resolve) => socket.addEventListener('open', resolve));
     const inspector = new Debugger(socket);
     inspector.send('Debugger.enable');
     // Editors do the same: they stop before a script with a source map runs, to set its breakpoints in time.
@@ -84,7 +83,7 @@ export function makeRaft(env: { me: number }) {
     await inspector.event('Debugger.paused', ({ reason }) => reason === ('instrumentation' as never));
     inspector.send('Debugger.setBreakpoint', { location: { scriptId: script.scriptId, ...place } });
     // The module is loaded once per server, so the debugger has to continue each time.
-    socket.on('message', (data) => {
+    socket.addEventListener('message', ({ data }) => {
       if (JSON.parse(String(data)).params?.reason === 'instrumentation') inspector.send('Debugger.resume');
     });
     inspector.send('Debugger.resume');

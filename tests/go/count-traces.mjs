@@ -1,9 +1,9 @@
 // node count-traces.mjs RUNS TOP PACKAGE TEST prints the different ends of a native test with one seed, in the sandbox and
 // outside. It is a process of its own, so that it can have another Go.
 
-import { findSandbox } from '../../dist/base/sandbox/find-sandbox.js';
-import { Originals } from '../../dist/languages/go/build/go-test/originals.js';
-import { OriginalRunner } from '../../dist/languages/go/go-test/original-runner.js';
+import { findSandbox } from '../../src/base/sandbox/find-sandbox.ts';
+import { Originals } from '../../src/languages/go/build/go-test/originals.ts';
+import { OriginalRunner } from '../../src/languages/go/go-test/original-runner.ts';
 
 const [runs, top, folder, name] = process.argv.slice(2);
 const built = await Originals.build({ top, folder, machine: 'native' });

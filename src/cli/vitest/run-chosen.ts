@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import { Chalk } from 'chalk';
+import type { Frame, Outcome } from '../../api/messages.ts';
 import { known } from '../../base/assert.ts';
 import { uniqueBy } from '../../base/group-by.ts';
 import { printNotes } from '../../base/print-notes.ts';
@@ -24,7 +25,6 @@ import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import { raisedAt } from '../../testkit/lab-test/user-scenario.ts';
 import { noteLastRun } from '../last-run.ts';
 import { prepareRound } from '../run-tests/open-round.ts';
-import type { Frame, Outcome } from './messages.ts';
 
 /** Gets the files that the builds have read. */
 type OnInputs = (files: readonly string[]) => void;

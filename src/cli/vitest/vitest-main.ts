@@ -2,6 +2,7 @@
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
+import type { Answers, ListedPart } from '../../api/messages.ts';
 import { LabsError } from '../../base/errors.ts';
 import { printNotes } from '../../base/print-notes.ts';
 import { isInSuite, testsOf } from '../../labs/courses/course.ts';
@@ -13,7 +14,6 @@ import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import { endWithInput } from '../end-with-input.ts';
 import { printError, printUncaughtErrors } from '../print-error.ts';
 import { testCommand } from '../run-tests/test-command.ts';
-import type { Answers, ListedPart } from './messages.ts';
 
 function send(answers: Answers): Promise<unknown> {
   return new Promise((done) => process.send?.(answers, done));

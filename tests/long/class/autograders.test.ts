@@ -265,7 +265,7 @@ describe.skipIf(lacks('make'))('autolab', () => {
   // Another user's own processes would count against the limit.
   it.skipIf(lacks('prlimit') || process.getuid?.() !== 0)('takes one job under its limit of 100 processes', () => {
     const script =
-      "import('./dist/runner/execution/usual-jobs.js').then(({ usualJobs }) => process.exit(usualJobs() + 10))";
+      "import('./src/runner/execution/usual-jobs.ts').then(({ usualJobs }) => process.exit(usualJobs() + 10))";
     expect(spawnSync('prlimit', ['--nproc=100', process.execPath, '-e', script], { cwd: packagePath() }).status).toBe(
       11,
     );
@@ -308,7 +308,7 @@ it.runIf(hasGo())('after the warm-up, a job compiles no library', async () => {
 
 describe('labs export', () => {
   it('packs the same bytes in every time zone', () => {
-    const script = `const { zip } = await import('./dist/class/autograders/archives.js');
+    const script = `const { zip } = await import('./src/class/autograders/archives.ts');
       console.log((await zip([{ path: 'a', content: Buffer.from('a') }])).toString('hex'));`;
     const [east, west] = ['Asia/Tokyo', 'America/New_York'].map((TZ) =>
       execFileSync(process.execPath, ['--input-type=module', '-e', script], { cwd: packagePath(), env: { TZ } }),

@@ -27,7 +27,7 @@ function build(): Bundle {
     ),
   ]);
   const src = changedReference({ kvraft: null, ...Object.fromEntries(files) });
-  const urlOf = (name: string) => pathToFileURL(packagePath('dist/languages/go/build', `${name}.js`));
+  const urlOf = (name: string) => pathToFileURL(packagePath('src/languages/go/build', `${name}.ts`));
   const script = `import { findLabTree } from '${urlOf('go-target')}';
     import { loadGo } from '${urlOf('load-go')}';
     const built = await loadGo(findLabTree(process.cwd()), 'kvraft', undefined, undefined, { isInstrumented: true });

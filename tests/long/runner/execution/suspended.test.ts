@@ -23,7 +23,7 @@ new (require('node:worker_threads').Worker)(process.argv[2], { workerData }).on(
 
 test.skipIf(process.platform === 'win32')('the time after Ctrl-Z does not count against a step', async () => {
   const script = join(folderWith({ 'watched.cjs': WATCHED }), 'watched.cjs');
-  const child = spawn(process.execPath, [script, packagePath('dist/runner/execution/watchdog.js')]);
+  const child = spawn(process.execPath, [script, packagePath('src/runner/execution/watchdog.ts')]);
   const ended = once(child, 'exit');
   await once(child.stdout, 'data');
   await sleep(REAL_TIME_FACTOR * STEP_MS);

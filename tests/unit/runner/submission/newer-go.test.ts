@@ -17,7 +17,7 @@ esac
 printf '%s\\n' "$version" "$HOME/root" "$HOME/cache" "$HOME/modules" off "$HOME/settings"
 `;
 
-const PROGRAM = `import { findToolchain } from '${pathToFileURL(packagePath('dist/languages/go/build', 'toolchain.js'))}';
+const PROGRAM = `import { findToolchain } from '${pathToFileURL(packagePath('src/languages/go/build/toolchain.ts'))}';
 console.log(findToolchain().version, process.env.GOTOOLCHAIN);`;
 
 function choose(env: Record<string, string>, files: Record<string, string> = {}) {
