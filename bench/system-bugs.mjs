@@ -2,9 +2,9 @@
 // bugs of `labs compare --plant`, those of `unseen-systems` have no plan that is tuned to them. `3:power-cut:lecture`
 // tries only these two on bug 3, which saves time.
 
-import { findConditions, findSystem } from '../src/cli/compare/compare-choice.ts';
-import { runOnSeeds } from '../src/cli/compare/compare-systems.ts';
 import { bundleSystem } from '../src/lectures/compare/bundle-system.ts';
+import { findConditions, findSystem } from '../src/lectures/compare/compare-choice.ts';
+import { runOnSeeds } from '../src/lectures/compare/compare-systems.ts';
 import { plansFor } from '../src/lectures/compare/fault-plans.ts';
 import { planOf } from '../src/lectures/compare/run-plan.ts';
 import { playQuestion } from '../src/lectures/play-question.ts';

@@ -2,11 +2,11 @@
 import { appendFileSync, cpSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command } from 'commander';
+import { writeWorkspace } from '../dist/class/workspaces/write-workspace.js';
 import { wholeNumber } from '../scripts/whole-number.mjs';
 import { EXIT, LabsError } from '../src/base/errors.ts';
 import { packagePath } from '../src/base/package-path.ts';
 import { temporaryFolder } from '../src/base/temporary-folder.ts';
-import { runInit } from '../src/cli/init/run-init.ts';
 import { median } from './median.mjs';
 import { sized } from './sized.mjs';
 import { LABS, timeCommand } from './time-command.mjs';
@@ -49,7 +49,7 @@ async function timeAfterEdit(words, cwd) {
 /** A new workspace with the reference, and with the packages of this clone in place of an installation. */
 function solvedWorkspace() {
   const workspace = temporaryFolder('labs-');
-  runInit(workspace);
+  writeWorkspace(workspace);
   cpSync(packagePath('reference', 'labs'), workspace, { recursive: true });
   // Vitest would compile a linked package, unlike an installed one.
   const installed = join(workspace, 'node_modules', 'labs-6824');

@@ -40,7 +40,7 @@ function build() {
 }
 
 async function removeScripts() {
-  const { withoutLifecycle } = await import('../src/cli/pack-tool.ts');
+  const { withoutLifecycle } = await import('../src/class/workspaces/pack-tool.ts');
   writeFileSync('package.json', withoutLifecycle(text));
 }
 

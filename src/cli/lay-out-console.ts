@@ -1,6 +1,6 @@
 import { format } from 'node:util';
+import { windowColumns } from '../base/window-columns.ts';
 import { layOut } from '../base/wrap-text.ts';
-import { windowColumns } from './window-columns.ts';
 
 /**
  * Makes everything that `console` prints fit the terminal's window. So text for people goes through `console`, and a

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { stripVTControlCharacters } from 'node:util';
+import { windowColumns } from '../base/window-columns.ts';
 import { layOut } from '../base/wrap-text.ts';
-import { windowColumns } from './window-columns.ts';
 
 /** The exit codes of a shell that cannot start a command. */
 const NOT_STARTED: readonly (number | null)[] = [126, 127];

@@ -1,12 +1,12 @@
 import { isAbsolute } from 'node:path';
 import { labsVersion } from '../base/labs-version.ts';
+import { checkOutput, writeOutput } from '../base/output-file.ts';
 import { realPath, shownPath } from '../base/paths.ts';
 import type { ReportDocument } from '../report/document.ts';
 import type { ReportFacts } from '../report/format.ts';
 import { renderReport } from '../report/registry.ts';
 import { type PlannedReports, styleOf } from '../round/plan/plan-reports.ts';
 import type { Workspace } from '../round/plan/workspace.ts';
-import { checkOutput, writeOutput } from './output-file.ts';
 
 /** @throws LabsError for a file that cannot be written. */
 export function checkFiles({ files }: PlannedReports): void {

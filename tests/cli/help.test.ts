@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
-import { pageText, topicsCalled, topicsFor } from '../../src/cli/help/run-help.ts';
+import { pageText, topicsFor } from '../../src/cli/help/run-help.ts';
 import { makeProgram } from '../../src/cli/main.ts';
-import { fromGoTest } from '../../src/cli/run-tests/go-flags.ts';
+import { fromGoTest } from '../../src/cli/test/go-flags.ts';
+import { topicsCalled } from '../../src/report/manual/topics.ts';
 import { allCommands, wordsOf } from '../manual/commands.ts';
 import { labs } from './in-process.ts';
 import { folderWith } from './labs.ts';

@@ -1,9 +1,9 @@
 import { vi } from 'vitest';
 import { changeFiles } from '../../bench/change-files.mjs';
-import { judgeChange } from '../../src/cli/ci/base/judge-change.ts';
-import { readBase } from '../../src/cli/ci/base/read-base.ts';
-import { inFolder } from '../../src/cli/ci/in-folder.ts';
 import { makeDocument } from '../../src/report/document.ts';
+import { judgeChange } from '../../src/round/base/judge-change.ts';
+import { readBase } from '../../src/round/base/read-base.ts';
+import { inFolder } from '../../src/round/in-folder.ts';
 import { makePlan } from '../../src/round/plan/make-plan.ts';
 import { type Plan, runContext, runsOf } from '../../src/round/plan/plan.ts';
 import { EMPTY_RUN } from '../../src/runner/verdict/run-result.ts';

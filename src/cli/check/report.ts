@@ -1,5 +1,5 @@
-import type { CheckedFile } from './check-subject.ts';
-import type { OpenedFile } from './read-history.ts';
+import type { CheckedFile } from '../../checker/files/check-subject.ts';
+import type { OpenedFile } from '../../checker/files/history-file.ts';
 
 /** The options as commander delivers them: text, or a boolean for a flag. */
 export interface CheckFileOptions {

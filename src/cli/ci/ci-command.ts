@@ -1,5 +1,5 @@
 import { Command, Option } from 'commander';
-import { addExecutionOptions, SEARCH_HELP } from '../run-tests/test-command.ts';
+import { addExecutionOptions, SEARCH_HELP } from '../options/run-options.ts';
 import type { CiOptions } from './run-ci.ts';
 
 /** `labs ci [part…]` */

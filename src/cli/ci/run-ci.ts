@@ -3,8 +3,12 @@ import chalk from 'chalk';
 import { LabsError, orError } from '../../base/errors.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { makeFolder } from '../../base/make-folder.ts';
+import { isStream } from '../../base/output-file.ts';
 import { shownPath } from '../../base/paths.ts';
 import { printNotes } from '../../base/print-notes.ts';
+import { windowColumns } from '../../base/window-columns.ts';
+import { CurrentReports, explainingClock, gradingPlan } from '../../class/autograders/autograder-job.ts';
+import { refuseSubmitted } from '../../class/config/staff-scenarios.ts';
 import { distrustWorkingDirectory } from '../../languages/go/build/toolchain.ts';
 import { asideLines, leftOutIn } from '../../report/asides.ts';
 import { baseSections } from '../../report/base-sections.ts';
@@ -19,6 +23,10 @@ import { judge } from '../../report/judgement.ts';
 import { MAX_TEXT_CHARS, presentable } from '../../report/presentable.ts';
 import { splitStubs } from '../../report/stubs.ts';
 import { VERDICT_MARKS } from '../../report/verdict-lines.ts';
+import { judgeChange } from '../../round/base/judge-change.ts';
+import { readBase } from '../../round/base/read-base.ts';
+import { type CiResult, explainingIn, requiredIds } from '../../round/ci-result.ts';
+import { inFolder } from '../../round/in-folder.ts';
 import { chooseTests } from '../../round/plan/choose-tests.ts';
 import { makePlan } from '../../round/plan/make-plan.ts';
 import { notBegun, notBegunNote, whereToStart } from '../../round/plan/not-begun.ts';
@@ -32,16 +40,9 @@ import { type LoadedConfig, usualParts } from '../../runner/config/load-config.t
 import { testsCalled } from '../../runner/config/names.ts';
 import { untestedGoNote } from '../../runner/execution/seeking-races.ts';
 import { isHidden, partOf } from '../../testkit/lab-test/lab-test.ts';
-import { refuseSubmitted } from '../grade/staff-scenarios.ts';
-import { isStream } from '../output-file.ts';
 import { checkFiles, printReport, reportFacts, writeReports } from '../reports.ts';
-import { windowColumns } from '../window-columns.ts';
-import { CurrentReports, explainingClock, gradingPlan } from './autograder-job.ts';
-import { judgeChange } from './base/judge-change.ts';
-import { readBase } from './base/read-base.ts';
 import { reportToGithub, withoutCommands } from './github-actions.ts';
-import { inFolder } from './in-folder.ts';
-import { type CiResult, explainingIn, requiredIds, runPlan } from './run-plan.ts';
+import { runPlan } from './run-plan.ts';
 
 /** The options as commander delivers them. */
 export interface CiOptions extends Omit<TestOptions, 'inspect' | 'watch' | 'checkDeterminism'> {
@@ -69,7 +70,7 @@ export async function runCi(parts: readonly string[], typed: CiOptions): Promise
   const base = options.base === undefined ? undefined : readBase(options.base);
   const given = options.findCode ? openWorkspace(options) : undefined;
   if (given !== undefined) refuseSubmitted(given.config);
-  const found = given && (await (await import('./find-code.ts')).findCode(given));
+  const found = given && (await (await import('../../class/autograders/find-code.ts')).findCode(given));
   const copy = found?.copy;
   const standard = Object.entries(STANDARD_REPORTS).map(([format, name]) => `${format}=${join(options.reports, name)}`);
   const report = [...standard, ...(options.report ?? [])];

@@ -3,9 +3,12 @@ import { known } from '../../base/assert.ts';
 import { LabsError, orError } from '../../base/errors.ts';
 import { matchesGlobs } from '../../base/globs.ts';
 import { printNotes } from '../../base/print-notes.ts';
+import { type CurrentReports, decidedSoFar } from '../../class/autograders/autograder-job.ts';
+import type { FoundCode } from '../../class/autograders/find-code.ts';
 import { askReferee } from '../../languages/go/go-test/ask-referee.ts';
-import { makeDocument, type ReportDocument, type RunContext } from '../../report/document.ts';
+import { makeDocument, type RunContext } from '../../report/document.ts';
 import type { IsOwnFile } from '../../report/hide-tests.ts';
+import type { Explain, PlanResult } from '../../round/ci-result.ts';
 import { explainRound, wantsExplanation } from '../../round/explain-round.ts';
 import { chooseTests } from '../../round/plan/choose-tests.ts';
 import { type Plan, runContext, runsOf } from '../../round/plan/plan.ts';
@@ -19,46 +22,8 @@ import { asInGrading } from '../../runner/verdict/judge-results.ts';
 import { VERDICTS } from '../../runner/verdict/points.ts';
 import { type FinishedRun, isFailure, type PlannedRun } from '../../runner/verdict/run-result.ts';
 import { isHidden, type LabTest } from '../../testkit/lab-test/lab-test.ts';
-import { isolationOf, openRound } from '../run-tests/open-round.ts';
-import { createProgress } from '../run-tests/progress.ts';
-import { type CurrentReports, decidedSoFar } from './autograder-job.ts';
-import type { FoundCode } from './find-code.ts';
-import { inFolder } from './in-folder.ts';
-
-/**
- * Makes a document again, with the same verdicts and with their explanations. It is undefined where nothing needs one.
- *
- * @param timeS tells the time that is left for this.
- */
-export type Explain = (timeS: () => number) => Promise<ReportDocument>;
-
-/** The outcome of a whole job. */
-export interface CiResult {
-  document: ReportDocument;
-  /** The ids of the tests that have to pass. */
-  required: ReadonlySet<string>;
-  explain: Explain | undefined;
-}
-
-export interface PlanResult {
-  document: ReportDocument;
-  results: readonly FinishedRun[];
-  isolation: ProcessIsolation | undefined;
-  explain: Explain | undefined;
-}
-
-/** Explains in the folder in which a plan has run, and then changes the document as that of the verdicts was changed. */
-export function explainingIn(
-  folder: string,
-  explain: Explain | undefined,
-  change: (document: ReportDocument) => ReportDocument,
-): Explain | undefined {
-  return explain && (async (timeS) => change(await inFolder(folder, () => explain(timeS))));
-}
-
-export function requiredIds({ tests }: Plan): string[] {
-  return tests.flatMap(({ test, isRequired }) => (isRequired ? test.id : []));
-}
+import { isolationOf, openRound } from '../screens/round/open-round.ts';
+import { createProgress } from '../screens/round/progress.ts';
 
 interface Job {
   /** The submission that replay lines name. */

@@ -1,6 +1,6 @@
 import { Command, Option } from 'commander';
-import { requireOwnCode } from '../host-option.ts';
-import { noteIdleOptions } from '../idle-options.ts';
+import { requireOwnCode } from '../options/host-option.ts';
+import { noteIdleOptions } from '../options/idle-options.ts';
 import type { CompareOptions } from './run-compare.ts';
 
 /** `labs compare [system…]` */

@@ -1,4 +1,12 @@
 import { EXIT } from '../../base/errors.ts';
+import { checkOutput, writeOutput } from '../../base/output-file.ts';
+import {
+  sweptRows,
+  type TableKind,
+  tableHeading,
+  tableLegend,
+  tableRow,
+} from '../../lectures/compare/compare-table.ts';
 import type { ComparedSystem } from '../../lectures/compare/comparison.ts';
 import { comparePage } from '../../lectures/compare/page/compare-page.ts';
 import { comparisonFigures } from '../../lectures/compare/page/comparison-figures.ts';
@@ -8,8 +16,6 @@ import { comparisonTable, sweepTable } from '../../lectures/compare/page/verdict
 import { proportionsOf } from '../../lectures/compare/papers/proportions.ts';
 import { hasBursts, type RunPlan } from '../../lectures/compare/run-plan.ts';
 import type { SweepId, SweptSystem } from '../../lectures/compare/sweep.ts';
-import { checkOutput, writeOutput } from '../output-file.ts';
-import { sweptRows, type TableKind, tableHeading, tableLegend, tableRow } from './compare-table.ts';
 
 /** The plan of a comparison and the form of its report. */
 export interface CompareReportOptions {

@@ -4,6 +4,14 @@ import { EXIT, LabsError } from '../../base/errors.ts';
 import { printNotes } from '../../base/print-notes.ts';
 import { findReference } from '../../base/reference-path.ts';
 import { leaveOut } from '../../lectures/compare/bundle-system.ts';
+import { chooseSystems, find, findConditions, roleWarnings } from '../../lectures/compare/compare-choice.ts';
+import {
+  type ComparisonOptions,
+  nothingToCompare,
+  readySystems,
+  runOnSeeds,
+  solvedSystems,
+} from '../../lectures/compare/compare-systems.ts';
 import type { ComparedSystem } from '../../lectures/compare/comparison.ts';
 import { ALL_FAULTS, FAULT_PLANS, plansFor } from '../../lectures/compare/fault-plans.ts';
 import { planOf, type RunPlan } from '../../lectures/compare/run-plan.ts';
@@ -19,15 +27,8 @@ import { loadLabBugs } from '../../round/selfcheck/planted-bug.ts';
 import { parseSeed } from '../../runner/execution/token.ts';
 import { printError } from '../print-error.ts';
 import { printPaged } from '../print-paged.ts';
-import { chooseSystems, find, findConditions, roleWarnings } from './compare-choice.ts';
+import { turnBusy } from '../spinner.ts';
 import { CompareReport } from './compare-report.ts';
-import {
-  type ComparisonOptions,
-  nothingToCompare,
-  readySystems,
-  runOnSeeds,
-  solvedSystems,
-} from './compare-systems.ts';
 import { runPapers } from './run-papers.ts';
 
 /** The options as commander delivers them. */
@@ -94,7 +95,7 @@ export async function runCompare(words: readonly string[], options: CompareOptio
           isFolderNamed: options.submission !== undefined,
         });
   printNotes('warning', roleWarnings(systems, plan));
-  const running = { submission, seeds, exitsOnLoop: true };
+  const running = { submission, seeds, exitsOnLoop: true, onProgress: turnBusy };
   return options.sweep === undefined
     ? compare(systems, { ...plan, isProbed: true }, running, { ...options, isOverview: own.length > 0 })
     : sweep(systems, options.sweep, plan, running, options);
@@ -268,7 +269,11 @@ export async function runPlantedBug(
   const plan = planOfBug(bug);
   const system = find('system', bug.system, SYSTEMS);
   for (let seed = plan.seed; ; seed++) {
-    const result = await runOnSeeds(system, { ...plan, seed }, { submission, patches: bug.patches });
+    const result = await runOnSeeds(
+      system,
+      { ...plan, seed },
+      { submission, patches: bug.patches, onProgress: turnBusy },
+    );
     if (result.verdict === 'illegal' || seed === plan.seed + bug.shownBy.seeds - 1) return { seed, result };
   }
 }

@@ -1,7 +1,16 @@
 import chalk from 'chalk';
 import { EXIT, LabsError } from '../../base/errors.ts';
+import { checkOutput, writeOutput } from '../../base/output-file.ts';
 import { wrapText } from '../../base/wrap-text.ts';
 import { leaveOut } from '../../lectures/compare/bundle-system.ts';
+import { find } from '../../lectures/compare/compare-choice.ts';
+import {
+  type ComparisonOptions,
+  nothingToCompare,
+  readySystems,
+  runOnSeeds,
+} from '../../lectures/compare/compare-systems.ts';
+import { LINE } from '../../lectures/compare/compare-table.ts';
 import type { ComparedSystem } from '../../lectures/compare/comparison.ts';
 import { countText } from '../../lectures/compare/figures.ts';
 import { papersPage } from '../../lectures/compare/page/papers-page.ts';
@@ -10,10 +19,7 @@ import { PAPER_CLAIMS } from '../../lectures/compare/papers/registry.ts';
 import { expectedText, type TriedClaim, tryClaim } from '../../lectures/compare/papers/try-claim.ts';
 import type { System } from '../../lectures/compare/system.ts';
 import { SYSTEMS } from '../../lectures/compare/systems/registry.ts';
-import { checkOutput, writeOutput } from '../output-file.ts';
-import { find } from './compare-choice.ts';
-import { type ComparisonOptions, nothingToCompare, readySystems, runOnSeeds } from './compare-systems.ts';
-import { LINE } from './compare-table.ts';
+import { turnBusy } from '../spinner.ts';
 
 const LABEL_WIDTH = 13;
 
@@ -34,7 +40,8 @@ export async function runPapers(
   const results = new Map<Trial, Promise<ComparedSystem>>();
   const run = (trial: Trial) => {
     const system = ready.find(({ id }) => id === trial.system.id) ?? trial.system;
-    const result = results.get(trial) ?? runOnSeeds(system, trial.plan, { submission, exitsOnLoop: true });
+    const result =
+      results.get(trial) ?? runOnSeeds(system, trial.plan, { submission, exitsOnLoop: true, onProgress: turnBusy });
     results.set(trial, result);
     return result;
   };

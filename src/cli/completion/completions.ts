@@ -1,6 +1,6 @@
 import type { Command, Option } from 'commander';
 import type { LoadedConfig } from '../../runner/config/load-config.ts';
-import { REPORTERS } from '../report-options.ts';
+import { REPORTERS } from '../options/report-options.ts';
 
 /**
  * The words that can replace the last of the typed ones. If there are none, the shell offers files.
@@ -26,7 +26,9 @@ async function candidates(command: Command, words: readonly string[]): Promise<r
   if (command.commands.length > 0) return help.visibleCommands(command).map((inner) => inner.name());
   const [argument] = command.registeredArguments;
   if (argument?.name() === 'topic' && command.parent !== null) {
-    const topics = (await import('../help/run-help.ts')).topicsFor(command.parent, await configOf(words));
+    const { topicsOf } = await import('../../report/manual/topics.ts');
+    const commands = command.parent.commands.map((each) => each.name());
+    const topics = topicsOf(await configOf(words), commands);
     return [...(await candidates(command.parent, words)), ...topics.map(({ name }) => name)];
   }
   return argument?.argChoices ?? valuesOf(argument?.name(), words);
@@ -57,7 +59,7 @@ async function valuesOf(kind: string | undefined, words: readonly string[]): Pro
         [`${number}`, subject].flatMap((name) => [name, ...questions.map(({ id }) => `${name}/${id}`)]),
       );
     case 'model':
-      return (await import('../check/subjects.ts')).SUBJECTS.map(({ id }) => id);
+      return (await import('../../checker/files/subjects.ts')).SUBJECTS.map(({ id }) => id);
     case 'format of a report':
       return REPORTERS;
     case 'reporter':

@@ -1,5 +1,5 @@
 import { Command } from 'commander';
-import { noteIdleOptions } from '../idle-options.ts';
+import { noteIdleOptions } from '../options/idle-options.ts';
 import type { DemoOptions } from './run-demo.ts';
 
 /** `labs demo` */

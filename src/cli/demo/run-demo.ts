@@ -5,22 +5,22 @@ import { pathToFileURL } from 'node:url';
 import chalk from 'chalk';
 import { known } from '../../base/assert.ts';
 import { EXIT, LabsError } from '../../base/errors.ts';
+import { labsCommand } from '../../base/labs-command.ts';
 import { makeEmptyFolder } from '../../base/make-folder.ts';
+import { checkOutput } from '../../base/output-file.ts';
 import { packagePath } from '../../base/package-path.ts';
 import { referencePath } from '../../base/reference-path.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import { suggest } from '../../base/suggest.ts';
+import { addGoDeclarations } from '../../class/workspaces/add-go-module.ts';
+import { addLabTypes } from '../../class/workspaces/workspace-files.ts';
 import { COURSES } from '../../labs/courses/registry.ts';
 import { bugsOf, type LabBug } from '../../round/selfcheck/planted-bug.ts';
 import { CONFIG_NAME } from '../../runner/config/config-name.ts';
 import { writePatched } from '../../runner/submission/source-patch.ts';
 import type { Language } from '../../sdk/lab.ts';
-import { runExplain } from '../explain/run-explain.ts';
-import { addGoDeclarations } from '../init/add-go-module.ts';
-import { addLabTypes } from '../init/workspace-files.ts';
-import { labsCommand } from '../labs-command.ts';
 import { openBrowser } from '../open-browser.ts';
-import { checkOutput } from '../output-file.ts';
+import { runExplain } from '../screens/explanation/run-explain.ts';
 
 /** A correct program, a bug for it, and the test that finds the bug. */
 interface Demo {

@@ -5,6 +5,7 @@ import { EXIT, LabsError, orError } from '../../base/errors.ts';
 import { packagePath } from '../../base/package-path.ts';
 import { findSandbox } from '../../base/sandbox/find-sandbox.ts';
 import { limitsThatDiffer } from '../../base/sandbox/host-limits.ts';
+import { windowColumns } from '../../base/window-columns.ts';
 import { wrapText } from '../../base/wrap-text.ts';
 import { preludeSource } from '../../harness/nodes/prelude-source.ts';
 import { synchronousDrain } from '../../harness/simulation/drain.ts';
@@ -21,7 +22,6 @@ import { handoutsBelow } from '../../runner/submission/code-folders.ts';
 import { findSubmission } from '../../runner/submission/find-submission.ts';
 import { writeText } from '../lay-out-console.ts';
 import { oldNodeWarning } from '../node-support.ts';
-import { windowColumns } from '../window-columns.ts';
 
 /** One row of `labs doctor`. */
 interface Check {

@@ -1,8 +1,8 @@
 import { Command } from 'commander';
-import { noteIdleOptions } from '../idle-options.ts';
-import { addLogOptions } from '../log/log-options.ts';
-import { addCodeOptions, addReuseOptions, idleSuite, TOKEN_HELP } from '../run-tests/test-command.ts';
-import { type ExplainOptions, hasQuestion } from './explain-options.ts';
+import { type ExplainOptions, hasQuestion } from '../../round/questions/explain-options.ts';
+import { noteIdleOptions } from '../options/idle-options.ts';
+import { addLogOptions } from '../options/log-options.ts';
+import { addCodeOptions, addReuseOptions, idleSuite, TOKEN_HELP } from '../options/run-options.ts';
 
 /** `labs explain TOKEN|FILE`, and `labs explain PART --coverage` */
 export function explainCommand(): Command {
@@ -40,7 +40,8 @@ export function explainCommand(): Command {
       // A filter asks for the log only if there is no list to filter.
       if (hasQuestion(options) && !options.print && command.getOptionValueSource('verbose') === 'implied')
         options.verbose = false;
-      if (!isCoverage(options)) process.exitCode = await (await import('./run-explain.ts')).runExplain(token, options);
+      if (!isCoverage(options))
+        process.exitCode = await (await import('../screens/explanation/run-explain.ts')).runExplain(token, options);
       else if (token === undefined) command.error('error: --coverage needs a part, such as 2B');
       else process.exitCode = await (await import('./run-coverage.ts')).runCoverage(token, options);
     },

@@ -1,5 +1,6 @@
 import chalk from 'chalk';
 import { EXIT, LabsError } from '../../base/errors.ts';
+import { checkOutput, writeOutput } from '../../base/output-file.ts';
 import { showNumber } from '../../base/show-number.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import {
@@ -12,22 +13,21 @@ import {
 } from '../../failures/own-code/coverage.ts';
 import { parseOwnCode } from '../../failures/own-code/parsed-code.ts';
 import { SourceFiles } from '../../failures/own-code/source-files.ts';
+import { hanging } from '../../report/explanation/format-code.ts';
+import { findRun } from '../../round/find-run.ts';
 import { loadCode } from '../../round/load-code.ts';
 import { chooseTests } from '../../round/plan/choose-tests.ts';
 import { parseJobs } from '../../round/plan/parse-count.ts';
 import { openForPorts } from '../../round/plan/workspace.ts';
+import { badOption } from '../../round/questions/check-questions.ts';
+import { type ExplainOptions, hasQuestion } from '../../round/questions/explain-options.ts';
 import { planRuns } from '../../runner/execution/plan.ts';
 import { requirePort } from '../../runner/execution/require-port.ts';
 import { TestRunner } from '../../runner/execution/test-runner.ts';
 import { WorkerPool } from '../../runner/execution/worker-pool.ts';
 import type { PlannedRun } from '../../runner/verdict/run-result.ts';
 import type { RecordedCode } from '../../testkit/lab-test/observed-run/run-record.ts';
-import { findRun } from '../find-run.ts';
-import { checkOutput, writeOutput } from '../output-file.ts';
 import { terminalSpinner } from '../spinner.ts';
-import { badOption } from './check-questions.ts';
-import { type ExplainOptions, hasQuestion } from './explain-options.ts';
-import { hanging } from './format-code.ts';
 
 /** `labs explain PART --coverage` runs each test once, and tells the lines that none has reached. Returns the exit code. */
 export async function runCoverage(part: string, options: ExplainOptions): Promise<number> {

@@ -12,8 +12,25 @@ import {
   gradescopeAutograder,
   HANDOUT_NAME,
 } from '../../class/autograders/autograder.ts';
+import { type AutograderSettings, autograderSettings } from '../../class/autograders/autograder-settings.ts';
+import { carryScenarios } from '../../class/autograders/carry-scenarios.ts';
+import { describeMachine, type GradingSystem, likelyMachine } from '../../class/autograders/describe-machine.ts';
+import { describeRuntime } from '../../class/autograders/describe-runtime.ts';
+import {
+  describeTimeout,
+  limitWarnings,
+  PLATFORMS,
+  sizeWarnings,
+  timeoutSOf,
+} from '../../class/autograders/platform-limits.ts';
+import { withoutHiddenTests } from '../../class/autograders/without-hidden-tests.ts';
 import { installedGo } from '../../class/executors/go-release.ts';
 import { type HandoutPlace, readHandout } from '../../class/intake/staff-files.ts';
+import { checkHandoutOptions } from '../../class/intake/take-handout.ts';
+import { findSolutions } from '../../class/trials/find-solutions.ts';
+import { describeHandout } from '../../class/trials/try-before-class.ts';
+import { tryLocally } from '../../class/trials/try-locally.ts';
+import { packTool } from '../../class/workspaces/pack-tool.ts';
 import { OWN_COURSE } from '../../labs/courses/registry.ts';
 import { wantedMachine } from '../../languages/go/build/go-test/machines.ts';
 import { CARRIED_MODULES, modulesToCarry } from '../../languages/go/build/staff-modules.ts';
@@ -32,17 +49,7 @@ import { sumPoints } from '../../runner/verdict/points.ts';
 import { isHidden, partOf } from '../../testkit/lab-test/lab-test.ts';
 import type { MachineName, Original } from '../../testkit/lab-test/original.ts';
 import type { Presets } from '../../testkit/lab-test/policy.ts';
-import { findSolutions } from '../grade/find-solutions.ts';
-import { checkHandoutOptions } from '../grade/take-handout.ts';
-import { describeHandout } from '../grade/try-before-class.ts';
-import { tryLocally } from '../grade/try-locally.ts';
-import { packTool } from '../pack-tool.ts';
-import { type AutograderSettings, autograderSettings } from './autograder-settings.ts';
-import { carryScenarios } from './carry-scenarios.ts';
-import { describeMachine, type GradingSystem, likelyMachine } from './describe-machine.ts';
-import { describeRuntime } from './describe-runtime.ts';
-import { describeTimeout, limitWarnings, PLATFORMS, sizeWarnings, timeoutSOf } from './platform-limits.ts';
-import { withoutHiddenTests } from './without-hidden-tests.ts';
+import { showTrial } from '../screens/grading/grade-progress.ts';
 
 /** The staff's own Node may no longer get security fixes. This is the release with which `labs` is tested. */
 const MAINTAINED_NODE = '26.15.1';
@@ -128,7 +135,7 @@ async function autograderParts(
     planned && solutions.length > 0
       ? openConfig({ ...request, choice: { assignment }, machine: likelyMachine(choice) })
       : config;
-  const trial = await tryLocally(solutions, parts, onItsMachine);
+  const trial = await tryLocally(solutions, parts, onItsMachine, showTrial);
   const files =
     config.handout && planned
       ? await handoutFiles(settings, config.handout, planned, { machine: named, isSolution: trial?.isHandoutSolved })

@@ -1,9 +1,9 @@
 import { Command, Option } from 'commander';
-import { addHandoutOptions } from '../config-options.ts';
-import type { GradingSystem } from './describe-machine.ts';
+import type { GradingSystem } from '../../class/autograders/describe-machine.ts';
+import { PLATFORMS } from '../../class/autograders/platform-limits.ts';
+import { addHandoutOptions } from '../options/config-options.ts';
 import type { AutograderOptions } from './export-autograder.ts';
 import type { CanvasOptions, ExportOptions, MoodleOptions } from './export-gradebook.ts';
-import { PLATFORMS } from './platform-limits.ts';
 
 /** `labs export WHAT` */
 export function exportCommand(): Command {

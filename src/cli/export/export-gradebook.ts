@@ -2,6 +2,7 @@ import { dirname, join, resolve } from 'node:path';
 import { known } from '../../base/assert.ts';
 import { EXIT, LabsError } from '../../base/errors.ts';
 import { groupBy } from '../../base/group-by.ts';
+import { writeOutput } from '../../base/output-file.ts';
 import { shownPath } from '../../base/paths.ts';
 import { noteNoEffect, printNotes } from '../../base/print-notes.ts';
 import { shellWord } from '../../base/shell-word.ts';
@@ -22,7 +23,6 @@ import { numberIn, Table } from '../../class/tables/table.ts';
 import { termCsv } from '../../class/term/term-csv.ts';
 import type { TermDocument } from '../../class/term/term-document.ts';
 import { TermFolder } from '../../class/term/term-folder.ts';
-import { writeOutput } from '../output-file.ts';
 
 export interface ExportOptions {
   out?: string;

@@ -1,6 +1,6 @@
 import { Command } from 'commander';
-import { noteIdleOptions } from '../idle-options.ts';
-import { addCodeOptions, idleSuite } from '../run-tests/test-command.ts';
+import { noteIdleOptions } from '../options/idle-options.ts';
+import { addCodeOptions, idleSuite } from '../options/run-options.ts';
 import type { FuzzCommandOptions } from './run-fuzz.ts';
 
 /** `labs fuzz PART…` */

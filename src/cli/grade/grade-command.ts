@@ -1,33 +1,7 @@
-import { Command, Option } from 'commander';
-import { LabsError } from '../../base/errors.ts';
-import { addConfigOptions, addHandoutOptions, addSuiteOptions } from '../config-options.ts';
-import type { GradeOptions } from './grade-options.ts';
-
-/** Adds the options of all commands that run a class. */
-export function addGradeOptions(command: Command): Command {
-  return addSuiteOptions(addConfigOptions(command))
-    .option(
-      '--secret-file <file>',
-      'file with the course’s secret, from which held-out seeds are derived (default: the value of LABS_COURSE_SECRET)',
-    )
-    .option('--solution <dir>', 'your own solution, which has to pass before any student is graded')
-    .option('-j, --jobs <j>', 'number of tests to run in parallel (default: one per core)')
-    .option('--redis <url>', 'send the tests to `labs worker` processes through this Redis or Valkey server')
-    .option('--strict-isolation', 'give each server its own sandbox, instead of one per test')
-    .option(
-      '--allow-weaker-sandbox',
-      'run students’ code even if the sandbox is incomplete; `labs doctor` shows what is missing',
-    )
-    .addOption(new Option('--seeds, --seed <n>').hideHelp().argParser(refuseSeeds))
-    .addOption(new Option('--reporter <name>', 'output format').choices(['text', 'json']).default('text'));
-}
-
-/** The seeds belong to a course's rules, which students have to know, too. */
-function refuseSeeds(): never {
-  throw new LabsError('bad-option', 'grading takes its seeds from the config, and not from the command line', {
-    hint: 'list them under grade.seeds in grading.config.json, as in "grade": { "seeds": [1, 2] }',
-  });
-}
+import { Command } from 'commander';
+import type { GradeOptions } from '../../class/plan/grade-options.ts';
+import { addGradeOptions } from '../options/class-options.ts';
+import { addHandoutOptions } from '../options/config-options.ts';
 
 /** `labs grade <dir…>` */
 export function gradeCommand(): Command {
@@ -61,7 +35,7 @@ export function gradeCommand(): Command {
     .option('--no-anonymous', 'show real names again after grading with --anonymous');
   return addGradeOptions(addHandoutOptions(command)).action(async (paths: string[], options: GradeOptions) => {
     const { runGrade } = await import('./run-grade.ts');
-    const { withStaffConfig } = await import('./staff-config.ts');
+    const { withStaffConfig } = await import('../../class/config/staff-config.ts');
     process.exitCode = await runGrade(paths, withStaffConfig(options, [options.out], paths));
   });
 }

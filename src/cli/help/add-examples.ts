@@ -1,6 +1,7 @@
 import { type Command, Help } from 'commander';
-import { windowColumns } from '../window-columns.ts';
-import { EXAMPLES, type Example, GO_EXAMPLES } from './examples.ts';
+import type { Example } from '../../report/examples-text.ts';
+import { examplesText } from '../../report/examples-text.ts';
+import { EXAMPLES, GO_EXAMPLES } from './examples.ts';
 import { FOR_GO, firstHeading } from './group-help.ts';
 
 /** Adds examples to the help of a command and its subcommands. The examples end the first screen, above the rarer options. Those for Go follow Go's options. */
@@ -23,12 +24,4 @@ export function addExamples(command: Command, most = Infinity, words: string = `
 /** The examples that run a command, such as `labs export csv`. */
 function examplesOf(words: string, examples: readonly Example[]): Example[] {
   return examples.filter(([line]) => `${line} `.includes(`${words} `));
-}
-
-/** Command lines with comments: beside them if there is room, else above them. */
-export function examplesText(examples: readonly Example[]): string {
-  const width = Math.max(...examples.map(([line]) => line.length));
-  const beside = examples.map(([line, purpose]) => `  ${line.padEnd(width)}  # ${purpose}`);
-  const fits = beside.every(({ length }) => length <= (windowColumns() ?? Number.POSITIVE_INFINITY));
-  return (fits ? beside : examples.map(([line, purpose]) => `  # ${purpose}\n  ${line}`)).join('\n');
 }

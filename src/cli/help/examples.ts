@@ -1,5 +1,4 @@
-/** A command line, and what it is for. */
-export type Example = readonly [line: string, purpose: string];
+import type { Example } from '../../report/examples-text.ts';
 
 /** The first things to type for each kind of user. */
 export const FIRST_STEPS: Readonly<Record<string, readonly Example[]>> = {

@@ -1,5 +1,6 @@
 import { type Command, Help } from 'commander';
-import { addExamples, examplesText } from './add-examples.ts';
+import { examplesText } from '../../report/examples-text.ts';
+import { addExamples } from './add-examples.ts';
 import { FIRST_STEPS } from './examples.ts';
 import { FOR_GO } from './group-help.ts';
 

@@ -1,7 +1,7 @@
 import { Command, Option } from 'commander';
 import { LabsError } from '../../base/errors.ts';
-import { allIdle, noteIdleOptions } from '../idle-options.ts';
 import { writeText } from '../lay-out-console.ts';
+import { allIdle, noteIdleOptions } from '../options/idle-options.ts';
 
 interface Options {
   go?: boolean;
@@ -69,15 +69,19 @@ async function write(
   folder: string,
   { go, course, vscode, ci, exampleClass, exampleLab, lab, config }: Options,
 ): Promise<string> {
-  if (ci) return (await import('./write-workflow.ts')).writeWorkflow(folder, course);
-  if (vscode) return (await import('./write-vscode-settings.ts')).writeVscodeSettings(folder);
-  if (exampleClass) return (await import('./write-examples.ts')).writeExampleClass(folder);
-  if (exampleLab) return (await import('./write-examples.ts')).writeExampleLab(folder);
+  if (ci) return (await import('../../class/workspaces/write-workflow.ts')).writeWorkflow(folder, course);
+  if (vscode) return (await import('../../class/workspaces/write-vscode-settings.ts')).writeVscodeSettings(folder);
+  if (exampleClass) return (await import('../../class/workspaces/write-examples.ts')).writeExampleClass(folder);
+  if (exampleLab) return (await import('../../class/workspaces/write-examples.ts')).writeExampleLab(folder);
   if (lab)
-    return (await import('./write-lab-workspace.ts')).writeLabWorkspace(folder, lab, {
+    return (await import('../../class/workspaces/write-lab-workspace.ts')).writeLabWorkspace(folder, lab, {
       configPath: config,
       isGo: go,
       course,
+      onTrial: (await import('../screens/grading/grade-progress.ts')).showTrial,
     });
-  return (await import('./run-init.ts')).runInit(folder, { isGo: go === true, course });
+  return (await import('../../class/workspaces/write-workspace.ts')).writeWorkspace(folder, {
+    isGo: go === true,
+    course,
+  });
 }

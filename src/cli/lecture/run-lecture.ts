@@ -1,6 +1,7 @@
 import { createInterface } from 'node:readline';
 import chalk from 'chalk';
 import { EXIT, LabsError } from '../../base/errors.ts';
+import { checkOutput, writeOutput } from '../../base/output-file.ts';
 import { wrapText } from '../../base/wrap-text.ts';
 import { type Asked, answerOf, isAnsweredWithoutRule } from '../../lectures/answer.ts';
 import type { BlockTree } from '../../lectures/compare/block-tree.ts';
@@ -17,7 +18,6 @@ import { isRecorded, RECORDING_NOTE } from '../../lectures/recordings.ts';
 import { LECTURES } from '../../lectures/registry.ts';
 import { partiesOf, wordsOf } from '../../lectures/scene/scene.ts';
 import { type ShortScene, sideBySide } from '../../lectures/scene/side-by-side.ts';
-import { checkOutput, writeOutput } from '../output-file.ts';
 
 export interface LectureOptions {
   all?: true;

@@ -1,6 +1,6 @@
 import { Command } from 'commander';
-import { addConfigOptions, addHandoutOptions, addSuiteOptions } from '../config-options.ts';
-import { allIdle, noteIdleOptions } from '../idle-options.ts';
+import { addConfigOptions, addHandoutOptions, addSuiteOptions } from '../options/config-options.ts';
+import { allIdle, noteIdleOptions } from '../options/idle-options.ts';
 import type { ListOptions } from './run-list.ts';
 
 /** `labs list [part]` */

@@ -1,4 +1,5 @@
 import { printNotes } from '../../base/print-notes.ts';
+import { windowColumns } from '../../base/window-columns.ts';
 import { wrapText } from '../../base/wrap-text.ts';
 import { makePlan } from '../../round/plan/make-plan.ts';
 import type { ConfigOptions } from '../../round/plan/options.ts';
@@ -6,7 +7,6 @@ import type { PlannedTest } from '../../round/plan/plan.ts';
 import { searchesFor } from '../../runner/execution/search/search-runs.ts';
 import { isSearch, partOf } from '../../testkit/lab-test/lab-test.ts';
 import { writeText } from '../lay-out-console.ts';
-import { windowColumns } from '../window-columns.ts';
 
 export interface ListOptions extends ConfigOptions {
   json?: boolean;

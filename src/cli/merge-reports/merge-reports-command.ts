@@ -12,7 +12,7 @@ export function mergeReportsCommand(): Command {
     .addOption(new Option('--reporter <name>', 'output format').choices(['text', 'json']).default('text'))
     .action(async (runs: string[], options: MergeReportsOptions) => {
       const { runMergeReports } = await import('./run-merge-reports.ts');
-      const { withStaffConfig } = await import('../grade/staff-config.ts');
+      const { withStaffConfig } = await import('../../class/config/staff-config.ts');
       process.exitCode = await runMergeReports(runs, withStaffConfig(options, runs));
     });
 }

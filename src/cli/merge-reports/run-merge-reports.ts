@@ -4,10 +4,10 @@ import type { GradedClass } from '../../class/grades/mark-changes.ts';
 import { classIn, gradedClass } from '../../class/run/graded-class.ts';
 import { mergeRuns } from '../../class/run/merge-runs.ts';
 import { RunFolder } from '../../class/run/run-folder.ts';
+import { concludeRun, inTerm, type Term, termConfig } from '../../class/term/conclude-run.ts';
 import { TermFolder } from '../../class/term/term-folder.ts';
 import { findAssignment } from '../../runner/config/assignments.ts';
-import { printEnd } from '../grade/conclude-plan.ts';
-import { concludeRun, inTerm, type Term, termConfig } from '../grade/conclude-run.ts';
+import { printEnd } from '../screens/grading/conclude-plan.ts';
 
 export interface MergeReportsOptions {
   out: string;

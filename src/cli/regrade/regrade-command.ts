@@ -1,7 +1,7 @@
 import { Command, Option } from 'commander';
-import { machineOption } from '../config-options.ts';
-import { addGradeOptions } from '../grade/grade-command.ts';
-import type { RegradeOptions } from './regrade-options.ts';
+import type { RegradeOptions } from '../../class/plan/regrade-options.ts';
+import { addGradeOptions } from '../options/class-options.ts';
+import { machineOption } from '../options/config-options.ts';
 
 /** `labs regrade <run>` */
 export function regradeCommand(): Command {

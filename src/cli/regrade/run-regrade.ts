@@ -1,12 +1,12 @@
+import { planRegrade } from '../../class/plan/plan-regrade.ts';
+import { regradeConfig, withTrustedConfig } from '../../class/plan/regrade-config.ts';
+import type { RegradeOptions } from '../../class/plan/regrade-options.ts';
 import { RunFolder } from '../../class/run/run-folder.ts';
+import { inTerm } from '../../class/term/conclude-run.ts';
 import { TermFolder } from '../../class/term/term-folder.ts';
 import { findAssignment } from '../../runner/config/assignments.ts';
-import { concludePlan } from '../grade/conclude-plan.ts';
-import { inTerm } from '../grade/conclude-run.ts';
-import { runPlan } from '../grade/run-plan.ts';
-import { planRegrade } from './plan-regrade.ts';
-import { regradeConfig, withTrustedConfig } from './regrade-config.ts';
-import type { RegradeOptions } from './regrade-options.ts';
+import { concludePlan } from '../screens/grading/conclude-plan.ts';
+import { runPlan } from '../screens/grading/run-plan.ts';
 
 /**
  * `labs regrade` runs the selected submissions again. All others keep their results, and the old run is unchanged. In a

@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os';
 import chalk from 'chalk';
 import { EXIT, LabsError } from '../../base/errors.ts';
+import { checkOutput, writeOutput } from '../../base/output-file.ts';
 import { packagePath } from '../../base/package-path.ts';
 import { noteNoEffect } from '../../base/print-notes.ts';
 import { referencePath } from '../../base/reference-path.ts';
@@ -30,7 +31,6 @@ import { planRuns } from '../../runner/execution/plan.ts';
 import { runPlan } from '../../runner/execution/run-plan.ts';
 import type { LoadOptions } from '../../runner/submission/submission.ts';
 import type { PlannedRun } from '../../runner/verdict/run-result.ts';
-import { checkOutput, writeOutput } from '../output-file.ts';
 import { checkOwnLabs } from './check-own-labs.ts';
 import type { SelfcheckCommandOptions } from './options.ts';
 

@@ -1,7 +1,7 @@
 import { Command } from 'commander';
 import { SHRINK_LIMITS } from '../../failures/shrink/limits.ts';
-import { noteIdleOptions } from '../idle-options.ts';
-import { addCodeOptions, idleSuite, TOKEN_HELP } from '../run-tests/test-command.ts';
+import { noteIdleOptions } from '../options/idle-options.ts';
+import { addCodeOptions, idleSuite, TOKEN_HELP } from '../options/run-options.ts';
 import type { ShrinkCommandOptions } from './run-shrink.ts';
 
 /** `labs shrink TOKEN|FILE` */

@@ -4,15 +4,15 @@ import { shownLine } from '../../base/shown-text.ts';
 import { changesText } from '../../class/grades/mark-changes.ts';
 import { shownPerson } from '../../class/people/keys.ts';
 import { courseOfSpec } from '../../class/record/grade-spec.ts';
+import { inTerm, termFiles } from '../../class/term/conclude-run.ts';
 import { settleTerm } from '../../class/term/settle-term.ts';
 import type { TermDocument } from '../../class/term/term-document.ts';
 import { TERM_NAME, TermFolder } from '../../class/term/term-folder.ts';
+import { termWarnings } from '../../class/term/term-warnings.ts';
 import { markOfScore, scoreText, shortMark } from '../../report/mark.ts';
 import { openConfig } from '../../round/plan/open-config.ts';
 import type { ConfigOptions } from '../../round/plan/options.ts';
 import { assignmentsOf } from '../../runner/config/assignments.ts';
-import { inTerm, termFiles } from '../grade/conclude-run.ts';
-import { termWarnings } from './term-warnings.ts';
 
 const NAME_CHARS = 40;
 const REVIEW_ITEM_CHARS = 300;

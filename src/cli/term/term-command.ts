@@ -1,5 +1,5 @@
 import { Command, Option } from 'commander';
-import { addConfigOptions } from '../config-options.ts';
+import { addConfigOptions } from '../options/config-options.ts';
 import type { TermOptions } from './run-term.ts';
 
 /** `labs term [folder]` */
@@ -10,7 +10,7 @@ export function termCommand(): Command {
     .addOption(new Option('--reporter <name>', 'output format').choices(['text', 'json']).default('text'));
   return addConfigOptions(command).action(async (folder: string, options: TermOptions) => {
     const { runTerm } = await import('./run-term.ts');
-    const { withStaffConfig } = await import('../grade/staff-config.ts');
+    const { withStaffConfig } = await import('../../class/config/staff-config.ts');
     process.exitCode = await runTerm(folder, withStaffConfig(options, [folder]));
   });
 }

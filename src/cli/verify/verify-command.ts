@@ -1,5 +1,5 @@
 import { Command, Option } from 'commander';
-import { machineOption } from '../config-options.ts';
+import { machineOption } from '../options/config-options.ts';
 import type { VerifyOptions } from './run-verify.ts';
 
 /** `labs verify <run>` */

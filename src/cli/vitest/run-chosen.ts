@@ -13,6 +13,7 @@ import { type JudgedTest, judge } from '../../report/judgement.ts';
 import { placeIn } from '../../report/outcome-text.ts';
 import { MAX_TEXT_CHARS, presentable } from '../../report/presentable.ts';
 import { explainRound } from '../../round/explain-round.ts';
+import { noteLastRun } from '../../round/last-run.ts';
 import { Gate, requiredParts } from '../../round/plan/gate.ts';
 import { whereToStart } from '../../round/plan/not-begun.ts';
 import { type Plan, runContext, withOnlyTests } from '../../round/plan/plan.ts';
@@ -23,8 +24,7 @@ import { placesIn } from '../../runner/submission/stack-map.ts';
 import { certaintyWords } from '../../testkit/lab-test/certainty.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import { raisedAt } from '../../testkit/lab-test/user-scenario.ts';
-import { noteLastRun } from '../last-run.ts';
-import { prepareRound } from '../run-tests/open-round.ts';
+import { prepareRound } from '../screens/round/open-round.ts';
 
 /** Gets the files that the builds have read. */
 type OnInputs = (files: readonly string[]) => void;

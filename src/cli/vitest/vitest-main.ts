@@ -12,8 +12,8 @@ import type { Plan } from '../../round/plan/plan.ts';
 import { codeFolderOf } from '../../round/plan/workspace.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import { endWithInput } from '../end-with-input.ts';
+import { testCommandLine } from '../options/run-options.ts';
 import { printError, printUncaughtErrors } from '../print-error.ts';
-import { testCommand } from '../run-tests/test-command.ts';
 
 function send(answers: Answers): Promise<unknown> {
   return new Promise((done) => process.send?.(answers, done));
@@ -42,7 +42,7 @@ function inputsOf({ workspace }: Plan): string[] {
 printUncaughtErrors();
 endWithInput();
 try {
-  await testCommand().action(serve).parseAsync();
+  await testCommandLine().action(serve).parseAsync();
 } catch (error) {
   process.exitCode = printError(error);
   const places = error instanceof LabsError ? error.places : [];

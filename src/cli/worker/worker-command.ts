@@ -1,5 +1,5 @@
 import { Command } from 'commander';
-import { machineOption } from '../config-options.ts';
+import { machineOption } from '../options/config-options.ts';
 import type { WorkerCommandOptions } from './run-worker.ts';
 
 /** `labs worker` */

@@ -21,7 +21,7 @@ import {
   classroom50Autograder,
   gradescopeAutograder,
 } from '../../../src/class/autograders/autograder.ts';
-import { limitWarnings, sizeWarnings } from '../../../src/cli/export/platform-limits.ts';
+import { limitWarnings, sizeWarnings } from '../../../src/class/autograders/platform-limits.ts';
 import { NEWEST_GO } from '../../../src/languages/go/build/toolchain.ts';
 import { folderWith, labs, raftModule } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';

@@ -1,9 +1,9 @@
 import stringWidth from 'string-width';
 import { describe, expect, test } from 'vitest';
 import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
-import { answerQuestion } from '../../../src/cli/explain/answer-questions.ts';
-import { nextCommand } from '../../../src/cli/explain/print-story.ts';
-import { storyOf } from '../../../src/cli/explain/story-of.ts';
+import { nextCommand } from '../../../src/cli/screens/explanation/print-story.ts';
+import { storyOf } from '../../../src/report/explanation/story-of.ts';
+import { answerQuestion } from '../../../src/round/questions/answer-questions.ts';
 import { type Bug, commitsOldTerms, forgetsSessions, inFile } from '../../scenario/search/buggy.ts';
 import { explained, textOf } from '../../scenario/search/explained.ts';
 

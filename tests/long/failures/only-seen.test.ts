@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
-import { formatExplanation } from '../../../src/cli/explain/format-explanation.ts';
-import { storyOf } from '../../../src/cli/explain/story-of.ts';
+import { formatExplanation } from '../../../src/report/explanation/format-explanation.ts';
+import { storyOf } from '../../../src/report/explanation/story-of.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { mistakeWith } from '../../scenario/search/broken-rules.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { findConditions, findSystem } from '../../../src/cli/compare/compare-choice.ts';
-import { runOnSeeds } from '../../../src/cli/compare/compare-systems.ts';
+import { findConditions, findSystem } from '../../../src/lectures/compare/compare-choice.ts';
+import { runOnSeeds } from '../../../src/lectures/compare/compare-systems.ts';
 import type { ComparedSystem } from '../../../src/lectures/compare/comparison.ts';
 import { comparisonTable } from '../../../src/lectures/compare/page/verdict-table.ts';
 import { planOf, type RunPlan } from '../../../src/lectures/compare/run-plan.ts';

@@ -6,7 +6,7 @@ import { processesWith } from '../../../bench/process-tree.mjs';
 import { realPath } from '../../../src/base/paths.ts';
 import { RandomStream } from '../../../src/base/random.ts';
 import { writeWhole } from '../../../src/base/write-whole.ts';
-import { openRound } from '../../../src/cli/run-tests/open-round.ts';
+import { openRound } from '../../../src/cli/screens/round/open-round.ts';
 import { explainRound } from '../../../src/round/explain-round.ts';
 import { makePlan } from '../../../src/round/plan/make-plan.ts';
 import { runContext } from '../../../src/round/plan/plan.ts';

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { inFolder } from '../../../src/cli/ci/in-folder.ts';
+import { inFolder } from '../../../src/round/in-folder.ts';
 import { makePlan } from '../../../src/round/plan/make-plan.ts';
 import { folderWith, IDLE_RAFT, labs, raftModule } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { watch } from '../../../src/cli/run-tests/watch.ts';
+import { watch } from '../../../src/cli/screens/round/watch.ts';
 import { folderWith } from '../../cli/labs.ts';
 
 test('--watch searches while it waits, and includes the search in its rounds until that error is gone', async ({

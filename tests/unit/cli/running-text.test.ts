@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { interruptedText, runningText } from '../../../src/cli/run-tests/running-text.ts';
+import { interruptedText, runningText } from '../../../src/cli/screens/round/running-text.ts';
 
 const RUNNING = { name: '4B/TestSnapshot', realMs: 5_000, virtualMs: 9_420 };
 

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { parse as parseYaml } from 'yaml';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { shownText } from '../../../src/base/shown-text.ts';
-import { REPORTERS } from '../../../src/cli/report-options.ts';
+import { REPORTERS } from '../../../src/cli/options/report-options.ts';
 import type { ReportDocument } from '../../../src/report/document.ts';
 import type { ReportFacts } from '../../../src/report/format.ts';
 import { wholePoints } from '../../../src/report/formats/classroom50.ts';

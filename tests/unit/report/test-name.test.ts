@@ -1,7 +1,7 @@
 import { stripVTControlCharacters } from 'node:util';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { createProgress } from '../../../src/cli/run-tests/progress.ts';
+import { createProgress } from '../../../src/cli/screens/round/progress.ts';
 import { kindOf } from '../../../src/report/outcome-text.ts';
 import { testName } from '../../../src/report/test-name.ts';
 import { makePlan } from '../../../src/round/plan/make-plan.ts';

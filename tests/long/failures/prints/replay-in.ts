@@ -1,7 +1,7 @@
 import { known } from '../../../../src/base/assert.ts';
-import { findRun } from '../../../../src/cli/find-run.ts';
 import type { Replay } from '../../../../src/failures/prints/replay.ts';
 import { findCourse } from '../../../../src/labs/courses/registry.ts';
+import { findRun } from '../../../../src/round/find-run.ts';
 import { findIsolation } from '../../../../src/runner/execution/isolation.ts';
 import { TestRunner } from '../../../../src/runner/execution/test-runner.ts';
 import { findSubmission } from '../../../../src/runner/submission/find-submission.ts';

@@ -1,9 +1,9 @@
 import { expect } from 'vitest';
 import { SYSTEM_BUGS } from '../../../../reference/planted-bugs/systems/index.ts';
 import { packagePath } from '../../../../src/base/package-path.ts';
-import { find } from '../../../../src/cli/compare/compare-choice.ts';
-import { runOnSeeds } from '../../../../src/cli/compare/compare-systems.ts';
 import { planOfBug, runPlantedBug } from '../../../../src/cli/compare/run-compare.ts';
+import { find } from '../../../../src/lectures/compare/compare-choice.ts';
+import { runOnSeeds } from '../../../../src/lectures/compare/compare-systems.ts';
 import type { SystemBug } from '../../../../src/lectures/compare/system-bug.ts';
 import { SYSTEMS } from '../../../../src/lectures/compare/systems/registry.ts';
 import { loadConfig } from '../../../../src/runner/config/load-config.ts';

@@ -3,7 +3,7 @@ import { packagePath } from '../../../../src/base/package-path.ts';
 import { findSecret } from '../../../../src/class/record/course-secret.ts';
 import { limitNotes, makeSpec } from '../../../../src/class/run/make-spec.ts';
 import { RunFolder } from '../../../../src/class/run/run-folder.ts';
-import { lowerLimitsNote } from '../../../../src/cli/run-tests/report-notes.ts';
+import { lowerLimitsNote } from '../../../../src/cli/screens/round/report-notes.ts';
 import { loadConfig } from '../../../../src/runner/config/load-config.ts';
 import { folderWith } from '../../../cli/labs.ts';
 

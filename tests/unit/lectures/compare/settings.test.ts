@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findSystem } from '../../../../src/cli/compare/compare-choice.ts';
+import { findSystem } from '../../../../src/lectures/compare/compare-choice.ts';
 import { SYSTEMS } from '../../../../src/lectures/compare/systems/registry.ts';
 import { threeRegions } from '../../../../src/lectures/compare/topology.ts';
 

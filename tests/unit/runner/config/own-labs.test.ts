@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { staffConfig } from '../../../../src/cli/grade/staff-config.ts';
-import { withStaffScenarios } from '../../../../src/cli/grade/staff-scenarios.ts';
+import { staffConfig } from '../../../../src/class/config/staff-config.ts';
+import { withStaffScenarios } from '../../../../src/class/config/staff-scenarios.ts';
 import { entriesOf } from '../../../../src/labs/courses/course.ts';
 import { openConfig } from '../../../../src/round/plan/open-config.ts';
 import { findSubmission } from '../../../../src/runner/submission/find-submission.ts';

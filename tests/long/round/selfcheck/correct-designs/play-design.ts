@@ -1,8 +1,8 @@
 import { known } from '../../../../../src/base/assert.ts';
-import { findRun } from '../../../../../src/cli/find-run.ts';
 import { explainRun, type Sources } from '../../../../../src/failures/explain/explain-run.ts';
 import { accusationsIn } from '../../../../../src/failures/obligations/accusations.ts';
 import { makeDocument, type ReportDocument } from '../../../../../src/report/document.ts';
+import { findRun } from '../../../../../src/round/find-run.ts';
 import { loadCode } from '../../../../../src/round/load-code.ts';
 import { runContext } from '../../../../../src/round/plan/plan.ts';
 import { openWorkspace } from '../../../../../src/round/plan/workspace.ts';
