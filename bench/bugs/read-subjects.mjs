@@ -2,9 +2,9 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import * as z from 'zod';
 import { LabsError } from '../../src/base/errors.ts';
+import { findSubmission } from '../../src/languages/find-submission.ts';
 import { loadConfig } from '../../src/runner/config/load-config.ts';
 import { testsCalled } from '../../src/runner/config/names.ts';
-import { findSubmission } from '../../src/runner/submission/find-submission.ts';
 import { ownFiles } from './own-files.mjs';
 
 /**

@@ -5,11 +5,11 @@ import { expect, test } from 'vitest';
 import { findCourse } from '../../src/labs/courses/registry.ts';
 import { CHALLENGES } from '../../src/labs/glomers/challenges.ts';
 import { entryFor } from '../../src/labs/glomers/define-test.ts';
+import { findSubmission } from '../../src/languages/find-submission.ts';
 import { moduleOf } from '../../src/languages/go/glomers/go-module.ts';
-import { findSubmission } from '../../src/runner/submission/find-submission.ts';
+import { sourceOf } from '../../src/languages/source-of.ts';
 import { candidatesFor, chooseProgram } from '../../src/runner/submission/glomers/choose-program.ts';
 import { findPrograms } from '../../src/runner/submission/glomers/find-programs.ts';
-import { sourceOf } from '../../src/runner/submission/glomers/source-of.ts';
 import { folderWith } from '../cli/labs.ts';
 
 const go = (code = ''): string =>

@@ -2,16 +2,16 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import * as z from 'zod';
 import { LabsError, orError } from '../../base/errors.ts';
+import { foldersAbove } from '../../base/folders-above.ts';
 import { packagePath } from '../../base/package-path.ts';
 import { isOutside, realPath, shownPath } from '../../base/paths.ts';
 import { readJsonText } from '../../base/read-input.ts';
 import { shellWord } from '../../base/shell-word.ts';
-import { foldersAbove } from '../../languages/typescript/build/folders-above.ts';
-import { conventionalModule } from '../../languages/typescript/build/locate.ts';
+import { SIGNS } from '../../languages/find-submission.ts';
+import { LANGUAGES } from '../../languages/list.ts';
 import { topOfCode } from '../../round/plan/scenarios/origins.ts';
 import { CONFIG_NAME } from '../../runner/config/config-name.ts';
 import { parseJson } from '../../runner/config/parse-json.ts';
-import { SIGNS } from '../../runner/submission/find-submission.ts';
 import { findPrograms } from '../../runner/submission/glomers/find-programs.ts';
 import { orNothing } from '../../runner/submission/or-nothing.ts';
 import { pathsInRoster } from '../people/roster.ts';
@@ -133,7 +133,7 @@ function modulesIn(folder: string): string[] {
   if (['lab.ts', 'solution'].every((name) => existsSync(join(folder, name)))) return [];
   const names = [folder, join(folder, 'src')].flatMap((place) => orNothing(() => readdirSync(place)) ?? []);
   const stems = names.map((name) => name.replace(/\..*/, '')).filter((stem) => stem !== '' && stem !== 'lab');
-  return stems.flatMap((stem) => conventionalModule(folder, stem) ?? []);
+  return stems.flatMap((name) => LANGUAGES.flatMap((language) => language.codeOf(folder, { name }) ?? []));
 }
 
 function refusal(folder: string, reason: string): LabsError {

@@ -1,8 +1,8 @@
 import { resolve } from 'node:path';
 import { remembered } from '../../base/remembered.ts';
+import { findSubmission } from '../../languages/find-submission.ts';
 import { hiddenSourceNotes } from '../../languages/typescript/build/hidden-sources.ts';
 import { withProgress } from '../../report/with-progress.ts';
-import { findSubmission } from '../../runner/submission/find-submission.ts';
 import { orNothing } from '../../runner/submission/or-nothing.ts';
 import type { Places, Submission } from '../../runner/submission/submission.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';

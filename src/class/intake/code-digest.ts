@@ -3,7 +3,7 @@ import { matchesGlobs } from '../../base/globs.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { isVendored } from '../../base/is-vendored.ts';
 import { locateEntry } from '../../languages/typescript/build/locate.ts';
-import { modulePlaces } from '../../languages/typescript/build/module-places.ts';
+import { modulePlaces } from '../../runner/config/module-places.ts';
 import { orNothing } from '../../runner/submission/or-nothing.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { type GradeSpec, sha256 } from '../record/grade-spec.ts';

@@ -3,9 +3,9 @@
 import { posix } from 'node:path';
 import { decodeText } from '../../base/decode-text.ts';
 import { orElse } from '../../base/or-else.ts';
-import { asSettings } from '../../languages/typescript/build/read-settings.ts';
 import { CONFIG_NAME } from '../../runner/config/config-name.ts';
 import { parseJson } from '../../runner/config/parse-json.ts';
+import { asSettings } from '../../runner/config/read-settings.ts';
 import { codeFolderIn } from '../../runner/submission/code-folders.ts';
 import type { Sign } from '../../runner/submission/submission.ts';
 

@@ -2,8 +2,8 @@ import { existsSync, mkdtempSync, readdirSync, type Stats, statSync } from 'node
 import { basename, join, resolve } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { orElse } from '../../base/or-else.ts';
+import { signsFor } from '../../languages/find-submission.ts';
 import { fileAt } from '../../runner/submission/file-at.ts';
-import { signsFor } from '../../runner/submission/find-submission.ts';
 import { DOWNLOAD_OF_CLASSROOM_50 } from '../people/classroom50.ts';
 import { archiveEnding } from './archive/extract-archive.ts';
 import { asSubmission, type FoundSubmission, joinUploads, looksLikeDownload, type Place } from './found-submission.ts';

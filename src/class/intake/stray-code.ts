@@ -3,12 +3,12 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, extname, join, relative, sep } from 'node:path';
 import { isOutside, realPath } from '../../base/paths.ts';
+import { findSubmission } from '../../languages/find-submission.ts';
 import { isBegunGoFile } from '../../languages/go/build/begun-files.ts';
 import { findLabTree, folderOf } from '../../languages/go/build/go-target.ts';
 import { hasLabPackage } from '../../languages/go/build/own-lab/lab-package.ts';
 import { changedModules, locateEntry, mayBeSolution } from '../../languages/typescript/build/locate.ts';
-import { modulePlaces } from '../../languages/typescript/build/module-places.ts';
-import { findSubmission } from '../../runner/submission/find-submission.ts';
+import { modulePlaces } from '../../runner/config/module-places.ts';
 import { folderTree } from '../../runner/submission/folder-tree.ts';
 import { entryCalled } from '../../runner/submission/lab-entries.ts';
 import { orNothing } from '../../runner/submission/or-nothing.ts';

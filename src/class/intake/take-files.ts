@@ -5,7 +5,7 @@ import { LabsError } from '../../base/errors.ts';
 import { machineTrouble } from '../../base/machine-trouble.ts';
 import { realPath } from '../../base/paths.ts';
 import type { Sandbox } from '../../base/sandbox/sandbox.ts';
-import { signsFor } from '../../runner/submission/find-submission.ts';
+import { signsFor } from '../../languages/find-submission.ts';
 import type { Sign } from '../../runner/submission/submission.ts';
 import { type LabEntry, withFoundations } from '../../testkit/lab-test/lab-entry.ts';
 import type { ClassEntry } from '../record/journal-record.ts';

@@ -3,8 +3,8 @@ import { dirname, resolve } from 'node:path';
 import { LabsError, orError } from '../../base/errors.ts';
 import { uniqueBy } from '../../base/group-by.ts';
 import { shownPath } from '../../base/paths.ts';
+import { findSubmission } from '../../languages/find-submission.ts';
 import type { LoadedConfig } from '../../runner/config/load-config.ts';
-import { findSubmission } from '../../runner/submission/find-submission.ts';
 
 /** Code of the staff that has to pass before students get a test. */
 export interface Solution {

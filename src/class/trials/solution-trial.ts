@@ -1,6 +1,6 @@
 import { known } from '../../base/assert.ts';
 import { groupBy, uniqueBy } from '../../base/group-by.ts';
-import { budgetFor } from '../../languages/go/go-test/package-budget.ts';
+import { budgetFor } from '../../runner/verdict/plain-runs.ts';
 import { failsTest, isSimulated, PLAIN_SEED } from '../../runner/verdict/referee.ts';
 import type { Original } from '../../testkit/lab-test/original.ts';
 import { ClassResults } from '../record/class-results.ts';

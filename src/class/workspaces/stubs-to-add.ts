@@ -4,7 +4,7 @@ import { LabsError } from '../../base/errors.ts';
 import { filesBelow } from '../../base/files-below.ts';
 import { shownPath } from '../../base/paths.ts';
 import { folderOf } from '../../languages/go/build/go-target.ts';
-import { usualPlaces } from '../../languages/typescript/build/locate.ts';
+import { LANGUAGES } from '../../languages/list.ts';
 import { entryCalled } from '../../runner/submission/lab-entries.ts';
 import { folderFor } from '../../runner/submission/languages.ts';
 import type { Language } from '../../sdk/lab.ts';
@@ -55,7 +55,7 @@ export function checkStubs(
 ): void {
   const isOf = (lab: string, way: string): boolean => {
     const folder = (labTree && entryCalled(lab) && folderOf(labTree, lab)) || lab;
-    return usualPlaces(lab).includes(way) || way.startsWith(`${folder}/`);
+    return LANGUAGES.some((language) => language.placesOf(lab).includes(way)) || way.startsWith(`${folder}/`);
   };
   const differsIn = (other: string, way: string): boolean =>
     existsSync(join(other, way)) && !isSameFile(join(stubs, way), join(other, way));

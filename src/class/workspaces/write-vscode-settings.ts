@@ -4,7 +4,7 @@ import { LabsError } from '../../base/errors.ts';
 import { labsCommand } from '../../base/labs-command.ts';
 import { makeFolder } from '../../base/make-folder.ts';
 import { writeOutput } from '../../base/output-file.ts';
-import { findSubmission } from '../../runner/submission/find-submission.ts';
+import { findSubmission } from '../../languages/find-submission.ts';
 
 /** Matches the heading of a cause, and an error of Go's compiler, which names no severity. */
 const HEADING = /^((?:[A-Za-z]:)?[^\s:][^:]*):(\d+):(\d+): (?:(error|warning|note): )?(.*)$/;

@@ -9,6 +9,7 @@ import { windowColumns } from '../../base/window-columns.ts';
 import { wrapText } from '../../base/wrap-text.ts';
 import { preludeSource } from '../../harness/nodes/prelude-source.ts';
 import { synchronousDrain } from '../../harness/simulation/drain.ts';
+import { findSubmission } from '../../languages/find-submission.ts';
 import { findLabTree } from '../../languages/go/build/go-target.ts';
 import { chooseMachine, wantedMachine, whyNoNativeMachine } from '../../languages/go/build/go-test/machines.ts';
 import { probeToolchain } from '../../languages/go/build/probe.ts';
@@ -19,7 +20,6 @@ import { lacksCode } from '../../round/plan/workspace.ts';
 import { describeMissing } from '../../runner/execution/isolation.ts';
 import { openCache } from '../../runner/submission/cache.ts';
 import { handoutsBelow } from '../../runner/submission/code-folders.ts';
-import { findSubmission } from '../../runner/submission/find-submission.ts';
 import { writeText } from '../lay-out-console.ts';
 import { oldNodeWarning } from '../node-support.ts';
 

@@ -1,10 +1,10 @@
 import { accessSync, constants, cpSync, existsSync, lstatSync, readlinkSync, rmSync, symlinkSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { foldersAbove } from '../../base/folders-above.ts';
 import { isOutside, realPath } from '../../base/paths.ts';
-import { foldersAbove } from '../../languages/typescript/build/folders-above.ts';
 import { isInPackage } from '../../languages/typescript/build/npm-packages.ts';
-import { asSettings, readSettings } from '../../languages/typescript/build/read-settings.ts';
+import { asSettings, readSettings } from '../../runner/config/read-settings.ts';
 import { folderTree } from '../../runner/submission/folder-tree.ts';
 import { orNothing } from '../../runner/submission/or-nothing.ts';
 import type { Base } from './read-base.ts';

@@ -2,8 +2,8 @@ import { cpSync, existsSync, lstatSync, mkdirSync, readdirSync, statSync } from 
 import { basename, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { isOutside, realPath } from '../../base/paths.ts';
+import { findSubmission } from '../../languages/find-submission.ts';
 import type { LoadedScenarios } from '../../runner/config/load-config.ts';
-import { findSubmission } from '../../runner/submission/find-submission.ts';
 import { isScenario, type LabTest } from '../../testkit/lab-test/lab-test.ts';
 import type { Plan } from '../plan/plan.ts';
 import { skippedNotes } from '../plan/scenarios/names.ts';

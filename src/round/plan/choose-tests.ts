@@ -2,8 +2,7 @@ import { readdirSync } from 'node:fs';
 import { basename } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import type { Course } from '../../labs/courses/course.ts';
-import { hasLabPackage } from '../../languages/go/build/own-lab/lab-package.ts';
-import { conventionalModule } from '../../languages/typescript/build/locate.ts';
+import { LANGUAGES } from '../../languages/list.ts';
 import { expandParts, goNamesIn, partsCalled, testsCalled, testsOfPackage } from '../../runner/config/names.ts';
 import type { Submission } from '../../runner/submission/submission.ts';
 import { type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
@@ -47,8 +46,8 @@ function presentTests({ config: { course, entries }, submission }: Workspace): L
   const present = [...new Set(all.map(({ entry }) => entry))].filter(
     (lab) =>
       isHandout ||
-      hasLabPackage(submission.folder, lab) ||
-      (entries[lab.name] ?? conventionalModule(submission.folder, lab.name)) !== undefined,
+      entries[lab.name] !== undefined ||
+      LANGUAGES.some((language) => language.codeOf(submission.folder, lab) !== undefined),
   );
   if (present.length === 0 && !isHandout) {
     throw new LabsError('no-entry', `there is no code for a lab of ${course.name} in ${submission.folder}`, {

@@ -6,13 +6,13 @@ import { noteNoEffect, printNotes } from '../../base/print-notes.ts';
 import { shownText } from '../../base/shown-text.ts';
 import type { HintLevel } from '../../failures/explain/hint-for.ts';
 import { entriesOf, HANDOUT_COURSE } from '../../labs/courses/course.ts';
+import { findSubmission, hasUsualCode } from '../../languages/find-submission.ts';
 import { findLabTree, type LabTree } from '../../languages/go/build/go-target.ts';
 import { distrustWorkingDirectory } from '../../languages/go/build/toolchain.ts';
 import { lacksPorts, topOf, withOwnTests } from '../../languages/go/handout/own-tests.ts';
-import { TYPESCRIPT } from '../../languages/typescript/build/typescript-submission.ts';
+import { USUAL_LANGUAGE } from '../../languages/list.ts';
 import type { LoadedConfig } from '../../runner/config/load-config.ts';
 import { handoutsBelow } from '../../runner/submission/code-folders.ts';
-import { findSubmission } from '../../runner/submission/find-submission.ts';
 import { LAB_ENTRIES } from '../../runner/submission/lab-entries.ts';
 import type { Submission } from '../../runner/submission/submission.ts';
 import { machineFor } from './machine-for.ts';
@@ -129,9 +129,8 @@ function ownScenarioFiles(workspace: Workspace, labTree: LabTree | undefined, op
 
 /** Tells whether a workspace's folder has no code at any of the usual places. */
 export function lacksCode({ config, submission: { folder, courseId, language } }: Workspace): boolean {
-  if (config.handout !== undefined || courseId !== undefined || language === 'Go') return false;
-  const places = { ...config, labs: entriesOf(config.course) };
-  return TYPESCRIPT.find(folder, places) === undefined;
+  if (config.handout !== undefined || courseId !== undefined || language !== USUAL_LANGUAGE.name) return false;
+  return !hasUsualCode(folder, { ...config, labs: entriesOf(config.course) });
 }
 
 /** The workspace of a command that works only with our ports. It has them wherever they can run. */
@@ -154,8 +153,7 @@ function ownTestsOf(submission: Submission, { course, originals }: CodeOptions, 
     return course === HANDOUT_COURSE ? folder : undefined;
   if (course === HANDOUT_COURSE) return topOf(folder);
   if (course !== undefined || originals === false || !isWanted) return undefined;
-  const mayBeGo =
-    courseId === undefined ? TYPESCRIPT.find(folder, {}) === undefined : labTreeOf(submission) !== undefined;
+  const mayBeGo = courseId === undefined ? !hasUsualCode(folder) : labTreeOf(submission) !== undefined;
   return mayBeGo && lacksPorts(folder) ? topOf(folder) : undefined;
 }
 

@@ -1,18 +1,15 @@
 import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
-import { realPath } from '../../base/paths.ts';
-import { temporaryFolder } from '../../base/temporary-folder.ts';
 import type { Variation } from '../../harness/variation.ts';
-import { LabModule } from '../../languages/go/build/own-lab/lab-module.ts';
-import { usualPlaces } from '../../languages/typescript/build/locate.ts';
-import { TypeScriptSubmission } from '../../languages/typescript/build/typescript-submission.ts';
+import { languageCalled } from '../../languages/list.ts';
 import type { LoadedConfig } from '../../runner/config/load-config.ts';
 import { type PlanRequest, withSeeds } from '../../runner/execution/plan.ts';
 import { runPlan } from '../../runner/execution/run-plan.ts';
 import type { ScheduleRules } from '../../runner/execution/schedule/rules.ts';
 import type { LoadedSubmission } from '../../runner/submission/loaded-submission.ts';
-import { type SourcePatch, writePatched } from '../../runner/submission/source-patch.ts';
+import type { SourcePatch } from '../../runner/submission/source-patch.ts';
+import { temporaryCopy } from '../../runner/submission/temporary-copy.ts';
 import { VERDICTS, type Verdict, verdictOn } from '../../runner/verdict/points.ts';
 import type { FinishedRun } from '../../runner/verdict/run-result.ts';
 import type { Language } from '../../sdk/lab.ts';
@@ -136,18 +133,13 @@ export async function* checkOwnLab(lab: CheckedLab, options: CheckOptions, isOnl
   }
 }
 
-/** Go's compiler reads its files from the disk, so it gets a patched copy. */
 function load(
   folder: string,
   language: Language,
   entries: LabEntry[],
   patches: SourcePatch[],
 ): Promise<LoadedSubmission> {
-  if (language === 'typescript') return new TypeScriptSubmission(folder, {}).load(entries, { patches });
-  if (patches.length === 0) return new LabModule(folder).load(entries);
-  const copy = copyOf(folder);
-  writePatched(copy, patches);
-  return new LabModule(copy).load(entries);
+  return languageCalled(language).workspaceAt(folder, {}).load(entries, { patches });
 }
 
 /** The code of a student who has solved the earlier labs, and has not begun this one. */
@@ -155,17 +147,11 @@ function loadStubsAboveSolution(
   { name, language, folder }: CheckedLab,
   entries: LabEntry[],
 ): Promise<LoadedSubmission> {
-  const copy = copyOf(join(folder, 'solution'));
-  const own = language === 'go' ? [name] : usualPlaces(name);
-  for (const path of own) rmSync(join(copy, path), { recursive: true, force: true });
+  const copy = temporaryCopy(join(folder, 'solution'));
+  for (const path of languageCalled(language).placesOf(name))
+    rmSync(join(copy, path), { recursive: true, force: true });
   cpSync(join(folder, 'stubs'), copy, { recursive: true, dereference: true });
   return load(copy, language, entries, []);
-}
-
-function copyOf(folder: string): string {
-  const copy = realPath(temporaryFolder('labs-check-'));
-  cpSync(folder, copy, { recursive: true, dereference: true });
-  return copy;
 }
 
 function firstOfEachTest(runs: readonly FinishedRun[], verdicts: readonly Verdict[]): FinishedRun[] {

@@ -1,9 +1,9 @@
 import { known } from '../../base/assert.ts';
 import { referencePath } from '../../base/reference-path.ts';
 import { testsOf } from '../../labs/courses/course.ts';
+import { findSubmission } from '../../languages/find-submission.ts';
 import type { LoadedConfig } from '../../runner/config/load-config.ts';
 import { runPlan } from '../../runner/execution/run-plan.ts';
-import { findSubmission } from '../../runner/submission/find-submission.ts';
 import type { LoadedSubmission } from '../../runner/submission/loaded-submission.ts';
 import type { LoadOptions } from '../../runner/submission/submission.ts';
 import { type FinishedRun, isFailure, type PlannedRun, type RunResult } from '../../runner/verdict/run-result.ts';

@@ -3,10 +3,10 @@
 import { readFileSync } from 'node:fs';
 import { json } from 'node:stream/consumers';
 import { LabsError } from '../../base/errors.ts';
+import { findSubmission } from '../../languages/find-submission.ts';
 import type { Config } from '../../runner/config/schema.ts';
 import { findIsolation } from '../../runner/execution/isolation.ts';
 import { runPlan } from '../../runner/execution/run-plan.ts';
-import { findSubmission } from '../../runner/submission/find-submission.ts';
 import type { FinishedRun } from '../../runner/verdict/run-result.ts';
 import { labRecordsIn } from '../../scenarios/own-lab/record.ts';
 import type { FieldKinds, ScenarioFile } from '../../testkit/lab-test/user-scenario.ts';

@@ -7,8 +7,8 @@ import { type Copy, Snapshot } from './snapshot.ts';
 import type { LoadOptions, Submission } from './submission.ts';
 
 /** Reads the sources of a submission. */
-export function snapshotOf({ folder, top = folder, language }: Submission): Snapshot {
-  return new Snapshot(top, { isGo: language === 'Go' });
+export function snapshotOf({ folder, top = folder, sources }: Submission): Snapshot {
+  return new Snapshot(top, sources);
 }
 
 /**

@@ -11,16 +11,23 @@ import {
 import { basename, dirname, join, parse, relative, sep } from 'node:path';
 import { realPath } from '../../base/paths.ts';
 import { temporaryFolder } from '../../base/temporary-folder.ts';
-import { COMPILED } from '../../languages/go/build/source-files.ts';
 import { type FolderTree, folderTree, stampOf, stampOfAll } from './folder-tree.ts';
 import { orNothing } from './or-nothing.ts';
 
-const OF_GO = new RegExp(`${COMPILED.source}|^(go\\.sum|go\\.work|modules\\.txt)$`);
-const OF_SCRIPTS = /\.([cm]?[jt]sx?|json)$/;
 /** A larger file is a log or the like, and is never read. */
 const FILE_BYTES_MAX = 10_000_000;
 /** A folder with more entries is no part of a project. */
 const NEIGHBOURS_MAX = 200;
+
+/** The files that a language's builds read. */
+export interface SourceRules {
+  /** Matches their names, without the folder. */
+  names: RegExp;
+  /** A text in a source file that lets the build read any other file of its folder, or below. */
+  embedMark?: string;
+  /** True if tests read further files as data, and see no links. */
+  hasData?: boolean;
+}
 
 /** Translates paths between a folder and its copy. */
 export interface Copy {
@@ -34,7 +41,7 @@ export interface Copy {
  */
 export class Snapshot {
   readonly #top: string;
-  readonly #isGo: boolean;
+  readonly #rules: SourceRules;
   readonly #tree: FolderTree;
   /** Of all files, also of those that tests may read as data. */
   readonly #stamps: ReadonlyMap<string, string>;
@@ -45,14 +52,14 @@ export class Snapshot {
   #copy: Copy | undefined;
 
   /** @param top a real path. */
-  constructor(top: string, { isGo }: { isGo: boolean }) {
+  constructor(top: string, rules: SourceRules) {
     this.#top = top;
-    this.#isGo = isGo;
+    this.#rules = rules;
     this.#tree = folderTree(top);
     this.#stamps = new Map(this.#tree.files.map((path) => [path, stampOf(path)]));
     this.#readSources();
     for (const [path, content] of this.#contents)
-      if (isGo && content.includes('//go:embed')) this.#embedding.push(dirname(path) + sep);
+      if (rules.embedMark && content.includes(rules.embedMark)) this.#embedding.push(dirname(path) + sep);
     if (this.#embedding.length > 0) this.#readSources();
   }
 
@@ -87,7 +94,7 @@ export class Snapshot {
   }
 
   #sourcesIn({ files }: FolderTree): string[] {
-    const names = this.#isGo ? OF_GO : OF_SCRIPTS;
+    const { names } = this.#rules;
     const isEmbedded = (path: string) => this.#embedding.some((folder) => path.startsWith(folder));
     // Caches and editors write into folders with a dot, and Go takes no notice of these.
     const isHidden = (path: string) => path.includes(`${sep}.`, this.#top.length);
@@ -120,8 +127,7 @@ export class Snapshot {
     for (const path of files) {
       const content = this.#contents.get(path);
       if (content !== undefined) writeFileSync(there(path), content);
-      // Go's tests see no links.
-      else if (this.#isGo && (isSmall(path) || path.split(sep).includes('testdata')))
+      else if (this.#rules.hasData && (isSmall(path) || path.split(sep).includes('testdata')))
         orNothing(() => copyFileSync(path, there(path)));
       else link(path);
     }

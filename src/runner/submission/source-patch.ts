@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'esbuild';
 
-/** A small change of a submission's source, made while it is bundled: nothing on disk changes. */
+/** A small change of a submission's source, made for one build. The submission's own files stay as they are. */
 export interface SourcePatch {
   /** Relative to the submission's folder. */
   readonly file: string;

@@ -3,7 +3,7 @@ import type { Course } from '../../labs/courses/course.ts';
 import type { ModuleForm } from '../../languages/go/build/load-go.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import type { LoadedSubmission } from './loaded-submission.ts';
-import type { Snapshot } from './snapshot.ts';
+import type { Snapshot, SourceRules } from './snapshot.ts';
 import type { SourcePatch } from './source-patch.ts';
 
 /** The code that somebody wrote for the labs, in one language. It answers everything that depends on the language. */
@@ -14,6 +14,7 @@ export interface Submission {
   readonly top?: string;
   /** `JavaScript` stands for any script that speaks Maelstrom's protocol. */
   readonly language: 'TypeScript' | 'JavaScript' | 'Go';
+  readonly sources: SourceRules;
   /** The course whose hand-out has this layout; undefined: the layout is the same in all courses. */
   readonly courseId: string | undefined;
   /** Duration of a run as a multiple of one in TypeScript. The usual number of seeds is divided by it. */
@@ -36,7 +37,7 @@ export interface Submission {
   /** The path of the program that was chosen for a lab, where there were several to choose from. */
   programFor?(lab: LabEntry): string | undefined;
 
-  /** A sentence for each setting of tsconfig.json that the build of a lab ignores. */
+  /** A sentence for each of the user's settings that the build of a lab ignores. */
   notesOn?(lab: LabEntry): string[];
 
   /** The same submission in a copy of its folder. @param there gives the path that a file has in the copy. */
@@ -68,7 +69,7 @@ export interface LoadOptions extends ModuleForm {
   grading?: Grading | undefined;
   /** Lab → folder of another submission whose module is taken instead (`--with raft=…`). */
   substitutes?: ReadonlyMap<LabEntry, string>;
-  /** Changes of the submission's source files. */
+  /** Changes of the submission's source files. Only a workspace with a place for each lab takes them. */
   patches?: readonly SourcePatch[];
   /** The folder that the paths of stacks are relative to; absent: the working directory. */
   showFrom?: string;
@@ -101,9 +102,12 @@ export interface Places {
 /** A file by which a folder with code is known, relative to it and in lower case, and the lab or language that it shows. */
 export type Sign = readonly [file: string, shows: string];
 
-/** A kind of submission. To add one, write a file that exports it, and a line in `find-submission.ts`. */
+/** A layout in which people hand in code. Each language lists its own. */
 export interface SubmissionKind {
-  readonly signs: readonly Sign[];
+  /** True if its files leave no doubt, so that it is asked before the other kinds. */
+  readonly isCertain?: boolean;
+  /** The signs of a folder with code for these labs. Absent: it has none of its own. */
+  signsOf?(labs: readonly LabEntry[]): Sign[];
   /** The submission of this kind in a folder; undefined when there is none. */
   find(folder: string, places: Places): Submission | undefined;
 }

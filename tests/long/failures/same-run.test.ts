@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
+import { findSubmission } from '../../../src/languages/find-submission.ts';
 import { findIsolation } from '../../../src/runner/execution/isolation.ts';
 import { TestRunner } from '../../../src/runner/execution/test-runner.ts';
 import { parseToken } from '../../../src/runner/execution/token.ts';
-import { findSubmission } from '../../../src/runner/submission/find-submission.ts';
 import { hasGo } from '../../go/has-go.ts';
 
 const limits = { memoryMb: 1_024, stepCpuMs: 60_000, cpuS: 600 };

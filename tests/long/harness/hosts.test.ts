@@ -1,10 +1,10 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { definedTests, PARTS } from '../../../src/labs/registry.ts';
+import { findSubmission } from '../../../src/languages/find-submission.ts';
 import { loadConfig } from '../../../src/runner/config/load-config.ts';
 import { findIsolation, requireIsolation } from '../../../src/runner/execution/isolation.ts';
 import { runPlan } from '../../../src/runner/execution/run-plan.ts';
-import { findSubmission } from '../../../src/runner/submission/find-submission.ts';
 import type { FinishedRun } from '../../../src/runner/verdict/run-result.ts';
 import type { LabTest } from '../../../src/testkit/lab-test/lab-test.ts';
 

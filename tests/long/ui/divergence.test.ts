@@ -6,7 +6,7 @@ import { packagePath } from '../../../src/base/package-path.ts';
 import { divergenceOf } from '../../../src/failures/diff/divergence.ts';
 import { hostFor } from '../../../src/harness/nodes/host-for.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
-import { findSubmission } from '../../../src/runner/submission/find-submission.ts';
+import { findSubmission } from '../../../src/languages/find-submission.ts';
 import { readBundle } from '../../../src/runner/submission/read-bundle.ts';
 import { type SourcePatch, writePatched } from '../../../src/runner/submission/source-patch.ts';
 import { observedRun } from '../../../src/testkit/lab-test/observed-run/observed-run.ts';

@@ -1,9 +1,9 @@
 import { posix } from 'node:path';
 import { matchesGlobs } from '../../../base/globs.ts';
 import { orElse } from '../../../base/or-else.ts';
-import { asSettings } from '../../../languages/typescript/build/read-settings.ts';
 import { CONFIG_NAME } from '../../../runner/config/config-name.ts';
 import { parseJson } from '../../../runner/config/parse-json.ts';
+import { asSettings } from '../../../runner/config/read-settings.ts';
 import { LAB_ENTRIES } from '../../../runner/submission/lab-entries.ts';
 import type { Sign } from '../../../runner/submission/submission.ts';
 import { archiveEnding } from '../archive/extract-archive.ts';

@@ -1,6 +1,6 @@
 import { basename, dirname, posix } from 'node:path';
+import { digestOfCode } from '../../../runner/submission/stub-digest.ts';
 import type { LabEntry } from '../../../testkit/lab-test/lab-entry.ts';
-import { digestOfCode } from '../../typescript/build/locate.ts';
 
 /** The functions that the handout leaves empty, each with its file. */
 export function firstFunctionsOf(lab: LabEntry | undefined): { file: string; name: string }[] {

@@ -13,10 +13,12 @@ import { GO_WORDING } from './advise.ts';
 import { firstFunctionsOf, functionAt, functionIn } from './begun-files.ts';
 import { GoStackMap } from './go-stack-map.ts';
 import { courseOf, findLabTree, folderOf, type LabTree, partsIn, TYPICAL_FILES } from './go-target.ts';
+import { notesOnIgnoredSettings } from './ignored-settings.ts';
 import { loadGo } from './load-go.ts';
 import { labPackageBundle, labPackageStub } from './own-lab/lab-package.ts';
 import { blameSignature, findSuspects, type Suspects } from './signatures/blame-signature.ts';
 import { calledPackages } from './signatures/tester-calls.ts';
+import { GO_SOURCES } from './source-files.ts';
 import { findToolchain } from './toolchain.ts';
 
 /** The place to start, if a lab's first functions are all still empty. A function that has moved is not. */
@@ -60,8 +62,8 @@ function emptyFunction(folder: string, { file, name }: { file: string; name: str
   return found?.isEmpty ? { path, function: { name, line: found.line } } : undefined;
 }
 
-export const GO: SubmissionKind = {
-  signs: TYPICAL_FILES.map((file) => [file, 'go']),
+export const MIT_HANDOUT: SubmissionKind = {
+  signsOf: () => TYPICAL_FILES.map((file) => [file, 'go']),
   find(folder, { isHandedIn = false }) {
     const labTree = findLabTree(folder);
     // What lies above a folder that was handed in is somebody else's.
@@ -73,6 +75,7 @@ export const GO: SubmissionKind = {
 /** A folder in a hand-out of the course. */
 class GoSubmission implements Submission {
   readonly language = 'Go';
+  readonly sources = GO_SOURCES;
   readonly slowness = 2;
   readonly folder: string;
   readonly #labTree: LabTree;
@@ -95,6 +98,10 @@ class GoSubmission implements Submission {
 
   get goVersion(): string {
     return findToolchain().version;
+  }
+
+  notesOn(): string[] {
+    return notesOnIgnoredSettings();
   }
 
   partsIn(course: Course): string[] {

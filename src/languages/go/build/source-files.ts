@@ -1,8 +1,15 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import type { SourceRules } from '../../../runner/submission/snapshot.ts';
 
 /** The names in a package's folder that Go takes notice of. */
 export const COMPILED = /^[^._].*\.(go|mod|[sScmhfF]|sx|cc|[ch](pp|xx)|hh|for|f90|swig(cxx)?|syso)$/;
+
+export const GO_SOURCES: SourceRules = {
+  names: new RegExp(`${COMPILED.source}|^(go\\.sum|go\\.work|modules\\.txt)$`),
+  embedMark: '//go:embed',
+  hasData: true,
+};
 
 /** The files below a folder that a build may read, in order. */
 export function* sourceFiles(folder: string): Generator<string> {

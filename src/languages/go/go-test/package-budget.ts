@@ -1,19 +1,10 @@
-import { BUDGET_MS_MIN } from '../../../runner/verdict/plain-runs.ts';
+import { USUAL_BUDGET_MS } from '../../../runner/verdict/plain-runs.ts';
 import type { Companions } from '../../../testkit/lab-test/original.ts';
 
-/** The referee's budget for a package, unless the staff's solution has shown what the tests need. */
-export const USUAL_BUDGET_MS = 120_000;
-
-const TIMES_THE_SOLUTION = 3;
 /** The tests after the end of the budget share this time, so that a quick one can still pass after a deadlock. */
 const GRACE_MS = { all: 20_000, eachMin: 1_000, eachMax: 5_000 } as const;
 /** A test that is stopped at its limit may have run this much less. */
 const STOP_ERROR_MS = 500;
-
-/** The referee's budget for a package whose tests take the staff's solution this long, in whole seconds. */
-export function budgetFor(solutionMs: number): number {
-  return Math.max(BUDGET_MS_MIN, 1_000 * Math.ceil((TIMES_THE_SOLUTION * solutionMs) / 1_000));
-}
 
 /** The real time of a package's tests. Each graded test gets the whole budget, until one uses it up. Ungraded tests share half as much. */
 export class PackageBudget {

@@ -5,7 +5,9 @@ import { type LabBundle, LoadedSubmission } from '../../../runner/submission/loa
 import type { LoadOptions, Places, Submission, SubmissionKind } from '../../../runner/submission/submission.ts';
 import type { LabEntry } from '../../../testkit/lab-test/lab-entry.ts';
 import { GO_WORDING } from '../build/advise.ts';
-import { GO } from '../build/go-submission.ts';
+import { MIT_HANDOUT } from '../build/go-submission.ts';
+import { notesOnIgnoredSettings } from '../build/ignored-settings.ts';
+import { GO_SOURCES } from '../build/source-files.ts';
 import { findToolchain } from '../build/toolchain.ts';
 import { layOver } from './lay-over.ts';
 import { originalsBundle } from './originals-bundle.ts';
@@ -13,12 +15,12 @@ import { originalsBundle } from './originals-bundle.ts';
 type Handout = NonNullable<Places['handout']>;
 
 export const HANDOUT: SubmissionKind = {
-  signs: [],
+  isCertain: true,
   find(folder, { handout, labs = [], isHandedIn = false }) {
     if (handout === undefined) return undefined;
     // Our ports give a second opinion on the same files.
     if (labs.some(({ goPackage }) => goPackage === undefined))
-      return GO.find(layOver(folder, handout).top, { isHandedIn });
+      return MIT_HANDOUT.find(layOver(folder, handout).top, { isHandedIn });
     const isOwnCopy = !isHandedIn && relative(realPath(handout.folder), folder) === '';
     return new HandoutSubmission(folder, isOwnCopy ? undefined : handout);
   },
@@ -27,6 +29,7 @@ export const HANDOUT: SubmissionKind = {
 /** Code in Go that only a handout's own tests judge. */
 class HandoutSubmission implements Submission {
   readonly language = 'Go';
+  readonly sources = GO_SOURCES;
   readonly courseId = HANDOUT_COURSE;
   readonly slowness = 2;
   readonly folder: string;
@@ -40,6 +43,10 @@ class HandoutSubmission implements Submission {
 
   get goVersion(): string {
     return findToolchain().version;
+  }
+
+  notesOn(): string[] {
+    return notesOnIgnoredSettings();
   }
 
   partsIn(): string[] {

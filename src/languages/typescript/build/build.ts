@@ -1,5 +1,6 @@
 import { dirname, join } from 'node:path';
 import { CONFIG_NAME } from '../../../runner/config/config-name.ts';
+import { modulePlaces } from '../../../runner/config/module-places.ts';
 import type { ProbedFile } from '../../../runner/submission/probed-file.ts';
 import type { SourcePatch } from '../../../runner/submission/source-patch.ts';
 import type { Grading } from '../../../runner/submission/submission.ts';
@@ -7,7 +8,6 @@ import type { LabEntry } from '../../../testkit/lab-test/lab-entry.ts';
 import { type BuiltBundle, bundleSubmission } from './bundle.ts';
 import type { ModuleReplacement } from './bundle-request.ts';
 import { conventionalModule, locateEntry, usualPlaces } from './locate.ts';
-import { modulePlaces } from './module-places.ts';
 
 /** A lab's module of a submission that is to be built. Plain data: it may be built in another process. */
 export interface BuildRequest {

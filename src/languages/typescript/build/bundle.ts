@@ -4,13 +4,13 @@ import { unescape as unescapeUrl } from 'node:querystring';
 import type { BuildFailure, BuildOptions, BuildResult, Loader, Metafile, OnLoadResult, Plugin } from 'esbuild';
 import { known } from '../../../base/assert.ts';
 import { LabsError } from '../../../base/errors.ts';
+import { foldersAbove } from '../../../base/folders-above.ts';
 import { brokenInstallation } from '../../../base/machine-trouble.ts';
 import { packagePath } from '../../../base/package-path.ts';
 import { realPath } from '../../../base/paths.ts';
 import { INPUT_BYTES_MAX, TOO_DEEP, tooDeepAt } from '../../../base/read-input.ts';
 import { FIRST_ES_MODULE } from '../../../harness/nodes/node-modules.ts';
 import type { BuildPaths } from '../../../runner/submission/cached-build.ts';
-import { asStandalone, STANDALONE_OPENING } from '../../../runner/submission/glomers/standalone-script.ts';
 import { requireOrdinaryFiles } from '../../../runner/submission/ordinary-files.ts';
 import { type ProbedFile, withProbes } from '../../../runner/submission/probed-file.ts';
 import { applyPatches, type SourcePatch } from '../../../runner/submission/source-patch.ts';
@@ -21,13 +21,13 @@ import { asAbsentMember, buildError, describeError, OUR_FILE, refuse, unofferedP
 import type { BundleRequest } from './bundle-request.ts';
 import { BUNDLE_NAME } from './bundle-source-map.ts';
 import { withClassNames } from './class-names.ts';
-import { foldersAbove } from './folders-above.ts';
 import { importRules } from './import-rules.ts';
 import { locateEntry } from './locate.ts';
 import { REQUIRE_MARKS, withMainModule } from './main-module.ts';
 import { absentCalls } from './node-imports.ts';
 import { PackageLookup } from './npm-packages.ts';
 import { OBSERVED_RAFT } from './observed-raft.ts';
+import { asStandalone, STANDALONE_OPENING } from './standalone-script.ts';
 import { aliasedPlaces, readTsconfig, type Tsconfig } from './tsconfig.ts';
 
 /** A submission's module for one lab, as one script. */

@@ -13,8 +13,8 @@ import { realPath, shownPath } from '../../../base/paths.ts';
 import { printNotes } from '../../../base/print-notes.ts';
 import { shellWord } from '../../../base/shell-word.ts';
 import { temporaryFolder } from '../../../base/temporary-folder.ts';
+import { asSettings, readSettings, type Settings } from '../../../runner/config/read-settings.ts';
 import { OUR_PACKAGES } from './npm-packages.ts';
-import { asSettings, readSettings, type Settings } from './read-settings.ts';
 
 /** The name of the archive in an autograder. */
 export const PACKAGES_ARCHIVE = 'packages.tgz';

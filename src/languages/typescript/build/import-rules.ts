@@ -7,6 +7,7 @@ import { orElse } from '../../../base/or-else.ts';
 import { packagePath } from '../../../base/package-path.ts';
 import { findReference } from '../../../base/reference-path.ts';
 import type { NodeModuleName } from '../../../harness/nodes/node-modules.ts';
+import { readSettings } from '../../../runner/config/read-settings.ts';
 import { inCaseOfDisk } from '../../../runner/submission/file-at.ts';
 import { LAB_ENTRIES } from '../../../runner/submission/lab-entries.ts';
 import { OUR_FILE, refuse, UNOFFERED_PACKAGE } from './build-error.ts';
@@ -21,7 +22,6 @@ import {
 } from './node-imports.ts';
 import { isInPackage, type PackageLookup, packageOf } from './npm-packages.ts';
 import { OBSERVED_RAFT, observedRaft } from './observed-raft.ts';
-import { readSettings } from './read-settings.ts';
 import { aliasedPlaces, type Tsconfig } from './tsconfig.ts';
 
 const SDK = packagePath('src', 'sdk');

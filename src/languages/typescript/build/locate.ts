@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, resolve, sep } from 'node:path';
 import { LabsError } from '../../../base/errors.ts';
@@ -10,9 +9,9 @@ import { chooseProgram } from '../../../runner/submission/glomers/choose-program
 import { findPrograms } from '../../../runner/submission/glomers/find-programs.ts';
 import { LAB_ENTRIES } from '../../../runner/submission/lab-entries.ts';
 import { orNothing } from '../../../runner/submission/or-nothing.ts';
+import { codeIn, stubDigest } from '../../../runner/submission/stub-digest.ts';
 import type { LabEntry } from '../../../testkit/lab-test/lab-entry.ts';
 
-const STUB_BYTES_MAX = 100_000;
 /** Words that a compiler adds for CommonJS, class fields and the extensions of imports. */
 const OF_COMPILER =
   'use strict Object defineProperty exports __esModule value true const require void 0 enumerable configurable writable js';
@@ -36,19 +35,6 @@ export function reexportedBy(path: string): string[] {
   return [...new Set([...code.matchAll(REEXPORT)].flatMap(([, file]) => file ?? []))];
 }
 
-/** Comments and formatting do not count. Empty for a file that cannot be a stub. */
-export function stubDigest(path: string): string {
-  const code = codeIn(path);
-  return code === undefined ? '' : digestOfCode(code);
-}
-
-/** The same for the text of a file. */
-export function digestOfCode(text: string): string {
-  return createHash('sha256')
-    .update(text.replaceAll(/\/\/.*|[\s;,'"]/g, ''))
-    .digest('hex');
-}
-
 /**
  * Tells whether a module is more than a lab's stub, or the JavaScript that was compiled from it. That output depends on the
  * compiler's settings, but it declares the stub's functions and classes, and has no name of its own.
@@ -64,13 +50,6 @@ export function mayBeSolution(path: string, lab: Lab): boolean {
 
 function stubPath(lab: string): string {
   return packagePath('templates', 'workspace', `${lab}.ts`);
-}
-
-/** A file without its line comments; undefined if it cannot be read, or is too large for a stub. */
-function codeIn(path: string): string | undefined {
-  const stats = orNothing(() => statSync(path));
-  if (!stats?.isFile() || stats.size >= STUB_BYTES_MAX) return undefined;
-  return orNothing(() => readFileSync(path, 'utf8').replaceAll(/\/\/.*/g, ''));
 }
 
 /** In CommonJS, the compiler calls an imported module `raft_1` or `raft_ts_1`. */

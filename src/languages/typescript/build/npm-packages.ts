@@ -2,10 +2,10 @@ import { readdirSync } from 'node:fs';
 import { basename, dirname, join, sep } from 'node:path';
 import satisfies from 'semver/functions/satisfies.js';
 import validRange from 'semver/ranges/valid.js';
+import { foldersAbove } from '../../../base/folders-above.ts';
 import { remembered } from '../../../base/remembered.ts';
+import { asSettings, readSettings, type Settings } from '../../../runner/config/read-settings.ts';
 import { folderTree } from '../../../runner/submission/folder-tree.ts';
-import { foldersAbove } from './folders-above.ts';
-import { asSettings, readSettings, type Settings } from './read-settings.ts';
 
 /** Packages that no submission may look into: this tool, and the solutions of its labs. */
 export const OUR_PACKAGES = ['labs-6824', 'labs-reference'];

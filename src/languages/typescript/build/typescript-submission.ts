@@ -2,14 +2,18 @@ import { existsSync, lstatSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
 import { buildId } from '../../../base/build-id.ts';
+import { foldersAbove } from '../../../base/folders-above.ts';
 import { packagePath } from '../../../base/package-path.ts';
+import { bundlerPath } from '../../../base/sandbox/bundler-path.ts';
 import { ProgramFailed } from '../../../base/sandbox/run-program.ts';
 import type { Mount, Sandbox } from '../../../base/sandbox/sandbox.ts';
 import { askScript } from '../../../base/sandbox/sandboxed-script.ts';
+import { modulePlaces } from '../../../runner/config/module-places.ts';
 import { cachedBuild } from '../../../runner/submission/cached-build.ts';
 import { LAB_ENTRIES } from '../../../runner/submission/lab-entries.ts';
 import { requireLanguage } from '../../../runner/submission/languages.ts';
 import { type LabBundle, LoadedSubmission } from '../../../runner/submission/loaded-submission.ts';
+import type { SourceRules } from '../../../runner/submission/snapshot.ts';
 import type {
   LoadOptions,
   Places,
@@ -23,11 +27,8 @@ import type { LabEntry } from '../../../testkit/lab-test/lab-entry.ts';
 import { type BuildRequest, buildSubmission } from './build.ts';
 import type { BuiltBundle } from './bundle.ts';
 import { BundleSourceMap } from './bundle-source-map.ts';
-import { bundlerPath } from './bundler-path.ts';
-import { foldersAbove } from './folders-above.ts';
 import { hiddenSourceNotes } from './hidden-sources.ts';
 import { conventionalModule, isStub, reexportedBy, usualPlaces } from './locate.ts';
-import { modulePlaces } from './module-places.ts';
 import { OUR_PACKAGES } from './npm-packages.ts';
 import { readTsconfig } from './tsconfig.ts';
 
@@ -98,13 +99,10 @@ const EMPTY_METHODS: Readonly<Record<string, RegExp>> = {
   'raft/snapshots/': /^[ \t]*(snapshot)\([^()]+\)[^{}()]*\{\s*\}/m,
 };
 
-/** The places of these labs' modules. */
-export function signsOf(labs: readonly LabEntry[]): Sign[] {
-  return labs.flatMap(({ name }) => usualPlaces(name).map((place): Sign => [place, name]));
-}
+export const SCRIPT_SOURCES: SourceRules = { names: /\.([cm]?[jt]sx?|json)$/ };
 
-export const TYPESCRIPT: SubmissionKind = {
-  signs: signsOf(LAB_ENTRIES),
+export const MODULES: SubmissionKind = {
+  signsOf: (labs) => labs.flatMap(({ name }) => usualPlaces(name).map((place): Sign => [place, name])),
   find(folder, places) {
     const { entries = {}, labs = LAB_ENTRIES } = places;
     const hasModule = labs.some(
@@ -117,6 +115,7 @@ export const TYPESCRIPT: SubmissionKind = {
 /** A folder with one module per lab. */
 export class TypeScriptSubmission implements Submission {
   readonly language = 'TypeScript';
+  readonly sources = SCRIPT_SOURCES;
   readonly courseId = undefined;
   readonly slowness = 1;
   readonly goVersion = undefined;

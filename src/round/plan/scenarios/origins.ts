@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { foldersAbove } from '../../../base/folders-above.ts';
 import { isOutside, realPath } from '../../../base/paths.ts';
 import { findLabTree } from '../../../languages/go/build/go-target.ts';
-import { foldersAbove } from '../../../languages/typescript/build/folders-above.ts';
 import { type CodeOptions, type PlanCommand, type ScenarioOrigins, wantsSandbox } from '../options.ts';
 import type { Confinement } from './run-steps.ts';
 

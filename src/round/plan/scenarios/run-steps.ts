@@ -6,6 +6,7 @@ import { LabsError } from '../../../base/errors.ts';
 import { lackedMemory } from '../../../base/machine-trouble.ts';
 import { packagePath } from '../../../base/package-path.ts';
 import { shownPath } from '../../../base/paths.ts';
+import { bundlerPath } from '../../../base/sandbox/bundler-path.ts';
 import { findSandbox } from '../../../base/sandbox/find-sandbox.ts';
 import {
   type ChildCommand,
@@ -17,7 +18,6 @@ import {
 } from '../../../base/sandbox/sandbox.ts';
 import { scriptProgram } from '../../../base/sandbox/sandboxed-script.ts';
 import { shownText } from '../../../base/shown-text.ts';
-import { bundlerPath } from '../../../languages/typescript/build/bundler-path.ts';
 import { isDeclarable } from '../../../scenarios/declaration.ts';
 import { CHILD_SCRIPT } from '../../../scenarios/realms/turns.ts';
 import type { ScenarioOptions } from '../../../sdk/scenario.ts';

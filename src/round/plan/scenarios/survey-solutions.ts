@@ -4,9 +4,9 @@ import { LabsError, orError } from '../../../base/errors.ts';
 import { packagePath } from '../../../base/package-path.ts';
 import { shownPath } from '../../../base/paths.ts';
 import { shownLine } from '../../../base/shown-text.ts';
+import { findSubmission } from '../../../languages/find-submission.ts';
 import { digestOf, readCachedJson, writeCached } from '../../../runner/submission/cache.ts';
 import { stateOf } from '../../../runner/submission/cached-build.ts';
-import { findSubmission } from '../../../runner/submission/find-submission.ts';
 import { folderTree } from '../../../runner/submission/folder-tree.ts';
 import type { Survey, SurveyAnswer, SurveyRequest } from '../../selfcheck/survey-main.ts';
 

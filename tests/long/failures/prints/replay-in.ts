@@ -1,10 +1,10 @@
 import { known } from '../../../../src/base/assert.ts';
 import type { Replay } from '../../../../src/failures/prints/replay.ts';
 import { findCourse } from '../../../../src/labs/courses/registry.ts';
+import { findSubmission } from '../../../../src/languages/find-submission.ts';
 import { findRun } from '../../../../src/round/find-run.ts';
 import { findIsolation } from '../../../../src/runner/execution/isolation.ts';
 import { TestRunner } from '../../../../src/runner/execution/test-runner.ts';
-import { findSubmission } from '../../../../src/runner/submission/find-submission.ts';
 import type { ProbedFile } from '../../../../src/runner/submission/probed-file.ts';
 import type { RunRecord } from '../../../../src/testkit/lab-test/observed-run/run-record.ts';
 import { sharedWorkers } from '../../../shared-workers.ts';

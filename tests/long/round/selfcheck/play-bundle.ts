@@ -1,8 +1,8 @@
 import { known } from '../../../../src/base/assert.ts';
 import { packagePath } from '../../../../src/base/package-path.ts';
+import { findSubmission } from '../../../../src/languages/find-submission.ts';
 import type { Bundle } from '../../../../src/languages/typescript/vm-host.ts';
 import { loadConfig } from '../../../../src/runner/config/load-config.ts';
-import { findSubmission } from '../../../../src/runner/submission/find-submission.ts';
 import { readBundle } from '../../../../src/runner/submission/read-bundle.ts';
 import type { LoadOptions } from '../../../../src/runner/submission/submission.ts';
 import { judgeRun } from '../../../../src/runner/verdict/run-rulings.ts';

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { packagePath } from '../../../../src/base/package-path.ts';
 import { definedTests } from '../../../../src/labs/registry.ts';
+import { findSubmission } from '../../../../src/languages/find-submission.ts';
 import { loadConfig } from '../../../../src/runner/config/load-config.ts';
 import { type RunPlanOptions, runPlan } from '../../../../src/runner/execution/run-plan.ts';
-import { findSubmission } from '../../../../src/runner/submission/find-submission.ts';
 import { folderWith, IDLE_RAFT, raftModule } from '../../../cli/labs.ts';
 
 /** The statuses of the first test of Raft with three seeds, on a submission that never returns from a loop. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { definedTest } from '../../../../src/labs/registry.ts';
-import { findSubmission } from '../../../../src/runner/submission/find-submission.ts';
+import { findSubmission } from '../../../../src/languages/find-submission.ts';
 import { readBundle } from '../../../../src/runner/submission/read-bundle.ts';
 import { isRefuted } from '../../../../src/testkit/lab-test/observations/observation.ts';
 import { changedReference } from '../../../go/changed-reference.ts';

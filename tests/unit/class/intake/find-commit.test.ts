@@ -7,7 +7,7 @@ import { GitStore } from '../../../../src/class/intake/git/git-store.ts';
 import { readUpload } from '../../../../src/class/intake/read-upload.ts';
 import { layoutOf } from '../../../../src/class/intake/student-files.ts';
 import type { Commit } from '../../../../src/class/record/journal-record.ts';
-import { SIGNS, signsFor } from '../../../../src/runner/submission/find-submission.ts';
+import { SIGNS, signsFor } from '../../../../src/languages/find-submission.ts';
 import { folderWith } from '../../../cli/labs.ts';
 import { commit, git } from '../../../clones.ts';
 import { writeFiles } from '../../../hand-ins.ts';

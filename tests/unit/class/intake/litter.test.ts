@@ -7,7 +7,7 @@ import { ZipFile } from 'yazl';
 import { filesBelow } from '../../../../src/base/files-below.ts';
 import { readUpload } from '../../../../src/class/intake/read-upload.ts';
 import { type HandoutLayout, layoutOf } from '../../../../src/class/intake/student-files.ts';
-import { SIGNS } from '../../../../src/runner/submission/find-submission.ts';
+import { SIGNS } from '../../../../src/languages/find-submission.ts';
 import { folderWith } from '../../../cli/labs.ts';
 
 const CODE = { 'src/go.mod': 'module 6.824\n', 'src/raft/raft.go': 'package raft\n' };

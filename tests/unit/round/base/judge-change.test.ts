@@ -1,9 +1,9 @@
 import { existsSync, readdirSync, readFileSync, renameSync, symlinkSync, unlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { findSubmission } from '../../../../src/languages/find-submission.ts';
 import { runsOf } from '../../../../src/round/plan/plan.ts';
 import { labTreeOf } from '../../../../src/round/plan/workspace.ts';
-import { findSubmission } from '../../../../src/runner/submission/find-submission.ts';
 import { folderWith } from '../../../cli/labs.ts';
 import { handout2026 } from '../../../go/handout-2026.ts';
 import { plannedChange } from '../../../pull-requests/planned-change.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { companionsOf } from '../../../../src/languages/go/go-test/companions.ts';
 import { isStarved } from '../../../../src/languages/go/go-test/core-waits.ts';
 import { PackageBudget } from '../../../../src/languages/go/go-test/package-budget.ts';
+import { companionsOf } from '../../../../src/runner/verdict/companions.ts';
 
 const ORIGINAL = { id: 'kv/TestPut', package: 'kv', name: 'TestPut', digest: '', machine: 'native' } as const;
 

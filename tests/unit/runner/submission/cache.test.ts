@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { changeFiles } from '../../../../bench/change-files.mjs';
 import { writeWhole } from '../../../../src/base/write-whole.ts';
+import { findSubmission } from '../../../../src/languages/find-submission.ts';
 import {
   addToCachedFolder,
   CachedTable,
@@ -13,7 +14,6 @@ import {
   releaseCache,
 } from '../../../../src/runner/submission/cache.ts';
 import { cachedBuild } from '../../../../src/runner/submission/cached-build.ts';
-import { findSubmission } from '../../../../src/runner/submission/find-submission.ts';
 import { LAB_ENTRIES } from '../../../../src/runner/submission/lab-entries.ts';
 import { CACHE_BYTES_MAX, IN_USE_MS, pruneCache } from '../../../../src/runner/submission/prune-cache.ts';
 import { readBundle } from '../../../../src/runner/submission/read-bundle.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { RAFT_ENTRY } from '../../../../src/labs/raft/entry.ts';
 import { LABS, TESTS } from '../../../../src/labs/registry.ts';
-import { findSubmission } from '../../../../src/runner/submission/find-submission.ts';
+import { findSubmission } from '../../../../src/languages/find-submission.ts';
 import { LAB_ENTRIES } from '../../../../src/runner/submission/lab-entries.ts';
 import { folderWith } from '../../../cli/labs.ts';
 

@@ -3,11 +3,14 @@ import { join } from 'node:path';
 import { readSource } from '../../../../runner/submission/glomers/find-programs.ts';
 import { type LabBundle, LoadedSubmission } from '../../../../runner/submission/loaded-submission.ts';
 import { orNothing } from '../../../../runner/submission/or-nothing.ts';
+import { writePatched } from '../../../../runner/submission/source-patch.ts';
 import type { LoadOptions, Stub, Submission, SubmissionKind } from '../../../../runner/submission/submission.ts';
+import { temporaryCopy } from '../../../../runner/submission/temporary-copy.ts';
 import type { LabEntry } from '../../../../testkit/lab-test/lab-entry.ts';
 import { localModules } from '../../glomers/go-module.ts';
 import { advise } from '../advise.ts';
-import { goFiles } from '../source-files.ts';
+import { notesOnIgnoredSettings } from '../ignored-settings.ts';
+import { GO_SOURCES, goFiles } from '../source-files.ts';
 import { findToolchain } from '../toolchain.ts';
 import { labPackageBundle, labPackageChangedAtMs, labPackageStub } from './lab-package.ts';
 
@@ -15,8 +18,7 @@ import { labPackageBundle, labPackageChangedAtMs, labPackageStub } from './lab-p
 const DECLARATIONS = 'lab/lab.go';
 
 export const LAB_MODULE: SubmissionKind = {
-  // Every module has the signs of Go.
-  signs: [],
+  isCertain: true,
   find(folder) {
     const has = (path: string): boolean => existsSync(join(folder, path));
     // MIT's handout may have a package for a lecturer's lab, too, and builds it itself.
@@ -38,6 +40,7 @@ function usesDeclarations(root: string): boolean {
 /** A Go module with one package for each of a lecturer's labs. */
 export class LabModule implements Submission {
   readonly language = 'Go';
+  readonly sources = GO_SOURCES;
   readonly courseId = undefined;
   /** A lab's seeds are the same in every language. */
   readonly slowness = 1;
@@ -49,6 +52,10 @@ export class LabModule implements Submission {
 
   get goVersion(): string {
     return findToolchain().version;
+  }
+
+  notesOn(): string[] {
+    return notesOnIgnoredSettings();
   }
 
   partsIn(): string[] {
@@ -67,8 +74,10 @@ export class LabModule implements Submission {
     return new LabModule(there(this.folder));
   }
 
-  async load(labs: readonly LabEntry[], options: LoadOptions = {}): Promise<LoadedSubmission> {
-    const root = this.folder;
+  async load(labs: readonly LabEntry[], { patches = [], ...options }: LoadOptions = {}): Promise<LoadedSubmission> {
+    // Go's compiler reads its files from the disk, so it gets a patched copy.
+    const root = patches.length === 0 ? this.folder : temporaryCopy(this.folder);
+    writePatched(root, patches);
     const module = { root, moduleFolder: root, localModules: localModules(root, root) };
     const bundles = new Map<string, LabBundle>();
     for (const lab of labs) bundles.set(lab.name, await labPackageBundle(module, lab, options));

@@ -5,9 +5,9 @@ import { shownPath } from '../../../../base/paths.ts';
 import { entryCalled } from '../../../../runner/submission/lab-entries.ts';
 import { requireLanguage } from '../../../../runner/submission/languages.ts';
 import type { LabBundle } from '../../../../runner/submission/loaded-submission.ts';
+import { stubDigest } from '../../../../runner/submission/stub-digest.ts';
 import type { LoadOptions, Stub } from '../../../../runner/submission/submission.ts';
 import { type LabEntry, withFoundations } from '../../../../testkit/lab-test/lab-entry.ts';
-import { stubDigest } from '../../../typescript/build/locate.ts';
 import { GoStackMap } from '../go-stack-map.ts';
 import { containsLab, findLabTree, type GoModule, type OwnLabTarget } from '../go-target.ts';
 import { loadGo } from '../load-go.ts';
@@ -52,7 +52,7 @@ function labsBelow(root: string, lab: LabEntry): Pick<OwnLabTarget, 'below'> {
   return labTree && labs.length > 0 ? { below: { labTree, labs } } : {};
 }
 
-export function hasLabPackage(root: string, { name, makers }: LabEntry): boolean {
+export function hasLabPackage(root: string, { name, makers }: Pick<LabEntry, 'name' | 'makers'>): boolean {
   return makers !== undefined && filesOf(root, name).length > 0;
 }
 

@@ -1,34 +1,26 @@
 import { existsSync, statSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
-import { LabsError } from '../../../base/errors.ts';
-import { shownPath } from '../../../base/paths.ts';
-import type { Course } from '../../../labs/courses/course.ts';
-import { advise } from '../../../languages/go/build/advise.ts';
-import { GoStackMap } from '../../../languages/go/build/go-stack-map.ts';
-import { findLabTree } from '../../../languages/go/build/go-target.ts';
-import { loadGo } from '../../../languages/go/build/load-go.ts';
-import { findToolchain } from '../../../languages/go/build/toolchain.ts';
-import { folderWith, moduleOf } from '../../../languages/go/glomers/go-module.ts';
-import { hiddenSourceNotes } from '../../../languages/typescript/build/hidden-sources.ts';
-import { modulePlaces } from '../../../languages/typescript/build/module-places.ts';
-import { readTsconfig } from '../../../languages/typescript/build/tsconfig.ts';
-import { TYPESCRIPT, TypeScriptSubmission } from '../../../languages/typescript/build/typescript-submission.ts';
-import type { LabEntry } from '../../../testkit/lab-test/lab-entry.ts';
-import { partOf } from '../../../testkit/lab-test/lab-test.ts';
-import { type LabBundle, LoadedSubmission } from '../loaded-submission.ts';
-import type { LoadOptions, Places, Submission, SubmissionKind } from '../submission.ts';
-import { candidatesFor, chooseProgram } from './choose-program.ts';
-import { findPrograms, folderAround, GO_MAIN, type Program, readSource, SCRIPT } from './find-programs.ts';
+import { dirname, join } from 'node:path';
+import { LabsError } from '../base/errors.ts';
+import { shownPath } from '../base/paths.ts';
+import type { Course } from '../labs/courses/course.ts';
+import { modulePlaces } from '../runner/config/module-places.ts';
+import { candidatesFor, chooseProgram } from '../runner/submission/glomers/choose-program.ts';
+import { findPrograms, type Program, readSource } from '../runner/submission/glomers/find-programs.ts';
+import { type LabBundle, LoadedSubmission } from '../runner/submission/loaded-submission.ts';
+import type { SourceRules } from '../runner/submission/snapshot.ts';
+import type { LoadOptions, Places, Submission, SubmissionKind } from '../runner/submission/submission.ts';
+import type { LabEntry } from '../testkit/lab-test/lab-entry.ts';
+import { partOf } from '../testkit/lab-test/lab-test.ts';
+import type { LanguageSupport } from './language-support.ts';
+import { LANGUAGES, USUAL_LANGUAGE } from './list.ts';
 
 export const GLOMERS: SubmissionKind = {
-  // These programs have no fixed names.
-  signs: [],
   find(path, places) {
     const { labs } = places;
     if (!existsSync(path) || labs?.every(({ standalone }) => standalone === undefined)) return undefined;
     if (statSync(path).isFile())
       return isMainFile(path) ? new GlomersSubmission(path, [programAt(path)], places) : undefined;
-    if (labs === undefined && isOfLabs(path, places)) return undefined;
+    if (labs === undefined && LANGUAGES.some(({ programs }) => programs.isOfLabs(path, places))) return undefined;
     const programs = findPrograms(path);
     const isMeant = programs.length > 0 || labs !== undefined || Object.keys(places.entries ?? {}).some(isChallenge);
     return isMeant ? new GlomersSubmission(path, programs, places) : undefined;
@@ -39,18 +31,12 @@ function isChallenge(name: string): boolean {
   return /^[1-6][a-e]?$/.test(name);
 }
 
-/** Is the folder one of MIT's labs? A Raft for Maelstrom has a folder `raft`, too. */
-function isOfLabs(folder: string, places: Places): boolean {
-  const labTree = findLabTree(folder);
-  if (labTree !== undefined && !readSource(join(labTree.moduleFolder, 'go.mod')).includes('maelstrom')) return true;
-  return TYPESCRIPT.find(folder, places) !== undefined;
+function languageOf(file: string): LanguageSupport | undefined {
+  return LANGUAGES.find(({ programs }) => programs.extension.test(file));
 }
 
-/** The module of a lab exports the functions that make its servers. */
 function isMainFile(file: string): boolean {
-  const text = readSource(file);
-  if (file.endsWith('.go')) return GO_MAIN.test(text);
-  return SCRIPT.test(file) && (/import|require|stdin/.test(text) || !/\bexport/.test(text)) && !/['"]labs\//.test(text);
+  return languageOf(file)?.programs.isMain(readSource(file)) ?? false;
 }
 
 function programAt(file: string): Program {
@@ -62,8 +48,10 @@ function programAt(file: string): Program {
 class GlomersSubmission implements Submission {
   readonly courseId = 'gossip-glomers';
   readonly folder: string;
-  readonly language: 'Go' | 'JavaScript';
+  readonly language: Submission['language'];
+  readonly sources: SourceRules;
   readonly slowness: number;
+  readonly #support: LanguageSupport;
   readonly #places: Places;
   readonly #programs: readonly Program[];
   /** The main file, if the submission was named by it. */
@@ -82,17 +70,20 @@ class GlomersSubmission implements Submission {
     this.#top = isHandedIn ? this.folder : undefined;
     const own = isHandedIn ? modulePlaces(this.folder, entries) : { folder: this.folder, entries };
     this.#configured = new Map(Object.entries(own.entries).map(([name, way]) => [name, join(own.folder, way)]));
-    const isGo = programs.some(({ file }) => file.endsWith('.go'));
-    this.language = isGo ? 'Go' : 'JavaScript';
-    this.slowness = isGo ? 2 : 1;
+    // A project in any language may have some scripts, too.
+    const languages = programs.map(({ file }) => languageOf(file));
+    this.#support = LANGUAGES.findLast((language) => languages.includes(language)) ?? USUAL_LANGUAGE;
+    this.language = this.#support.programs.name;
+    this.sources = this.#support.programs.sources;
+    this.slowness = this.#support.programs.slowness;
   }
 
   get top(): string {
-    return (this.language === 'Go' && folderWith('go.mod', this.folder, this.#top)) || this.folder;
+    return this.#support.programs.topOf?.(this.folder, this.#top) ?? this.folder;
   }
 
   get goVersion(): string | undefined {
-    return this.language === 'Go' ? findToolchain().version : undefined;
+    return this.#support.release?.();
   }
 
   partsIn({ tests }: Course): string[] {
@@ -120,22 +111,14 @@ class GlomersSubmission implements Submission {
     const bundles = new Map<string, LabBundle>();
     for (const entry of labs) {
       const file = this.#mainFileFor(entry);
-      bundles.set(
-        entry.name,
-        await (file.endsWith('.go') ? this.#compile(file, options) : this.#bundle(file, entry, options)),
-      );
+      const { programs } = languageOf(file) ?? USUAL_LANGUAGE;
+      bundles.set(entry.name, await programs.load(file, this.#top, entry, options));
     }
-    return new LoadedSubmission(
-      this.folder,
-      labs,
-      bundles,
-      this.language === 'Go' ? { hasGoNames: false, advise } : undefined,
-    );
+    return new LoadedSubmission(this.folder, labs, bundles, this.#support.programs.wording);
   }
 
   notesOn(): string[] {
-    const ofSettings = this.#programs.flatMap(({ file }) => readTsconfig(file, this.folder).notes);
-    return [...ofSettings, ...hiddenSourceNotes(this.folder)];
+    return this.#support.programs.notesOn(this.#programs, this.folder);
   }
 
   programFor(entry: LabEntry): string | undefined {
@@ -156,31 +139,5 @@ class GlomersSubmission implements Submission {
         hint: 'name the main file of the program, or its folder',
       },
     );
-  }
-
-  async #compile(
-    file: string,
-    { sandbox, onWait, isInstrumented, isAnew, probed, showFrom = process.cwd() }: LoadOptions,
-  ): Promise<LabBundle> {
-    const module = moduleOf(file, this.#top);
-    const built = await loadGo(module, relative(module.root, file), sandbox, onWait, {
-      isInstrumented,
-      isAnew,
-      probed,
-    });
-    const map = new GoStackMap(module.root, showFrom, built.inputs);
-    // Maelstrom's library has a node.go and a kv.go, and so have many programs.
-    const withoutModules = (stack: string) =>
-      stack
-        .split('\n')
-        .filter((line) => !/@v\d/.test(line))
-        .join('\n');
-    return { ...built, readMap: () => ({ mapStack: (stack) => map.mapStack(withoutModules(stack)) }) };
-  }
-
-  async #bundle(file: string, entry: LabEntry, options: LoadOptions): Promise<LabBundle> {
-    const root = this.#top ?? folderAround(file);
-    const script = new TypeScriptSubmission(root, { entries: { [entry.name]: relative(root, file) } });
-    return (await script.load([entry], options)).bundleOf(entry.name);
   }
 }

@@ -1,16 +1,11 @@
-import { known } from '../../../base/assert.ts';
-import { groupsOf } from '../../../base/group-by.ts';
-import { judgeResult } from '../../../runner/verdict/judge-results.ts';
-import { refereeRuns, type TestRuns } from '../../../runner/verdict/referee.ts';
-import {
-  type FinishedRun,
-  isHeldOriginal,
-  type PlannedRun,
-  type RunResult,
-} from '../../../runner/verdict/run-result.ts';
-import type { Original } from '../../../testkit/lab-test/original.ts';
-import { packageOf, ungradedBeside } from './companions.ts';
-import { USUAL_BUDGET_MS } from './package-budget.ts';
+import { known } from '../../base/assert.ts';
+import { groupsOf } from '../../base/group-by.ts';
+import type { Original } from '../../testkit/lab-test/original.ts';
+import { packageOf, ungradedBeside } from '../verdict/companions.ts';
+import { judgeResult } from '../verdict/judge-results.ts';
+import { USUAL_BUDGET_MS } from '../verdict/plain-runs.ts';
+import { refereeRuns, type TestRuns } from '../verdict/referee.ts';
+import { type FinishedRun, isHeldOriginal, type PlannedRun, type RunResult } from '../verdict/run-result.ts';
 
 /**
  * Makes the runs that the referee needs for the results of one command, and returns these results as they count.

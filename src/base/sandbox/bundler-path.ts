@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
-import { brokenInstallation } from '../../../base/machine-trouble.ts';
-import { packagePath } from '../../../base/package-path.ts';
+import { brokenInstallation } from '../machine-trouble.ts';
+import { packagePath } from '../package-path.ts';
 
 /** esbuild ignores this value of its variable, which some distributions set for a version of their own. */
 const SYSTEM_BUNDLER = '/usr/bin/esbuild';

@@ -1,5 +1,5 @@
-import type { PlannedRun } from '../../../runner/verdict/run-result.ts';
-import type { Companions, Original } from '../../../testkit/lab-test/original.ts';
+import type { Companions, Original } from '../../testkit/lab-test/original.ts';
+import type { PlannedRun } from './run-result.ts';
 
 /** The tests of the same package as one test, among those that a command judges and those that it does not. */
 export function packageOf(test: Original, chosen: readonly Original[], ungraded: readonly Original[] = []): Companions {

@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
 import { isAbsolute, join } from 'node:path';
-import { CONFIG_NAME } from '../../../runner/config/config-name.ts';
+import { CONFIG_NAME } from './config-name.ts';
 import { asSettings, readSettings } from './read-settings.ts';
 
 /** The places of a submission's modules. */

@@ -2,7 +2,7 @@ import type { BuildOptions, Plugin } from 'esbuild';
 import { packagePath } from '../../../base/package-path.ts';
 import { NODE_MODULES } from '../../../harness/nodes/node-modules.ts';
 import { STANDALONE } from '../../../harness/nodes/protocol.ts';
-import { META_MARKS, REQUIRE_MARKS } from '../../../languages/typescript/build/main-module.ts';
+import { META_MARKS, REQUIRE_MARKS } from './main-module.ts';
 
 /** The modules of `sdk/programs/maelstrom/stream-modules.ts`. */
 const STREAM_MODULES = ['console', 'fs', 'os', 'readline', 'readline/promises'];

@@ -1,10 +1,10 @@
 import { readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { LabsError } from '../../../base/errors.ts';
-import { moduleName } from '../../../languages/go/glomers/go-module.ts';
-import type { LabEntry } from '../../../testkit/lab-test/lab-entry.ts';
-import { candidatesFor } from './choose-program.ts';
-import { findPrograms, GO_MAIN, type Program, readSource, SCRIPT } from './find-programs.ts';
+import { LabsError } from '../base/errors.ts';
+import { candidatesFor } from '../runner/submission/glomers/choose-program.ts';
+import { findPrograms, GO_MAIN, type Program, readSource, SCRIPT } from '../runner/submission/glomers/find-programs.ts';
+import type { LabEntry } from '../testkit/lab-test/lab-entry.ts';
+import { LANGUAGES } from './list.ts';
 
 /**
  * The main file of the program that Maelstrom's `--bin` names. The simulation builds the sources, so a binary only
@@ -51,7 +51,9 @@ function mainFileIn(binary: string): string | undefined {
 function calledLike(binary: string): Program[] {
   const name = basename(binary, '.exe');
   return findPrograms(process.cwd()).filter(({ path }) =>
-    [path, moduleName(path) ?? ''].some((each) => basename(each, '.go') === name),
+    [path, ...LANGUAGES.flatMap(({ programs }) => programs.binaryNameOf?.(path) ?? [])].some(
+      (each) => basename(each, '.go') === name,
+    ),
   );
 }
 

@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
-import { readJsonText } from '../../../base/read-input.ts';
-import { parseJson } from '../../../runner/config/parse-json.ts';
+import { readJsonText } from '../../base/read-input.ts';
+import { parseJson } from './parse-json.ts';
 
 export type Settings = Record<string, unknown>;
 

@@ -1,0 +1,18 @@
+import { known } from '../base/assert.ts';
+import type { Language } from '../sdk/lab.ts';
+import { GO } from './go/language.ts';
+import type { LanguageSupport } from './language-support.ts';
+import { TYPESCRIPT } from './typescript/language.ts';
+
+/** One entry for each language. Where a folder has code in several, the earlier one counts. */
+export const LANGUAGES: readonly LanguageSupport[] = [TYPESCRIPT, GO];
+
+/** The language of a folder without any code. Its errors say what is missing. */
+export const USUAL_LANGUAGE: LanguageSupport = TYPESCRIPT;
+
+export function languageCalled(id: Language): LanguageSupport {
+  return known(
+    LANGUAGES.find((language) => language.id === id),
+    `language '${id}'`,
+  );
+}
