@@ -10,7 +10,7 @@ import type { HintLevel } from '../failures/explain/hint-for.ts';
 import type { Depth } from '../failures/explain/record-for.ts';
 import type { SourceVersion } from '../failures/own-code/source-files.ts';
 import type { Replay } from '../failures/prints/replay.ts';
-import type { Observed } from '../runner/execution/test-runner.ts';
+import type { Observed } from '../runner/execution/worker-client.ts';
 import type { StackMap } from '../runner/submission/stack-map.ts';
 import type { RunResult } from '../runner/verdict/run-result.ts';
 import type { Excerpt } from '../testkit/lab-test/excerpt.ts';

@@ -95,10 +95,13 @@ export class UnitWorker {
     const canSeek = this.#built?.wording.hasGoNames || (isGo && !planned.test.entry.standalone);
     const plannedRun = canSeek ? planned : { ...planned, seeksRaces: false };
     const runner = this.#runner;
-    const beforeMs = runner.spent.ms;
+    const beforeMs = runner.client.spent.ms;
     const { run } = await sparingDetector(plannedRun, (each) => graded(runner, each, unit.confirms));
     // A failure may cause replays that take much longer than its own run.
-    return { ...(await this.#explain({ plannedRun, run }, unit, runner)), durationMs: runner.spent.ms - beforeMs };
+    return {
+      ...(await this.#explain({ plannedRun, run }, unit, runner)),
+      durationMs: runner.client.spent.ms - beforeMs,
+    };
   }
 
   async #explain({ plannedRun, run }: FinishedRun, unit: UnitRequest, runner: TestRunner): Promise<ExplainedResult> {

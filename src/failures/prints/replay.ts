@@ -1,7 +1,7 @@
 import { LabsError } from '../../base/errors.ts';
 import { withReadings } from '../../languages/go/noted-run/turns.ts';
-import type { Observed } from '../../runner/execution/test-runner.ts';
 import type { Bounds } from '../../runner/execution/work.ts';
+import type { Observed } from '../../runner/execution/worker-client.ts';
 import type { LoadedSubmission } from '../../runner/submission/loaded-submission.ts';
 import type { ProbedFile } from '../../runner/submission/probed-file.ts';
 import { placesIn } from '../../runner/submission/stack-map.ts';

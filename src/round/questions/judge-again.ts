@@ -24,9 +24,9 @@ export async function judgeAgain(
   const showsRaces = finding !== undefined || plain.test.original !== undefined;
   const runner = new TestRunner(options);
   try {
-    const isRecorded = hasQuestion(given) && runner.isCached(watched);
+    const isRecorded = hasQuestion(given) && runner.client.isCached(watched);
     // A run that `labs test` has made with the race detector fails in the same way without it.
-    if (showsRaces || runner.isCached(watched)) {
+    if (showsRaces || runner.client.isCached(watched)) {
       const { run, observations } = await runner.judge(watched, isRecorded ? undefined : aspectOf(watched, runner));
       const failure = run.findings?.find(({ key }) => key === finding) ?? shownFailure(run);
       if (showsRaces || endOf(run) !== undefined)
@@ -44,5 +44,5 @@ function aspectOf(plannedRun: PlannedRun, runner: TestRunner): Aspect | undefine
   // In WebAssembly, a handout's own test has the race detector only while its statements are recorded.
   if (machine !== 'native') return machine && 'steps';
   // A native run is traced later, if it can be repeated. Otherwise its output is all that there is.
-  return runner.isCached(plannedRun) ? undefined : 'log';
+  return runner.client.isCached(plannedRun) ? undefined : 'log';
 }

@@ -124,7 +124,8 @@ async function openRecord(subject: JudgedRun, setting: Omit<Setting, 'bounds'>):
   const limitMs = atMs === undefined || event !== undefined ? undefined : atMs + (isOpen ? OPEN_PERIOD_MS : MARGIN.ms);
   const shortest = boundsUpTo(subject, { atMs: limitMs, event: event && event + MARGIN.events });
   const reaches = (end: Moment) => (event ?? 0) <= (end.event ?? event ?? 0) && (atMs ?? 0) <= (end.atMs ?? atMs ?? 0);
-  const exists = ({ setting: { bounds } }: ExplainedRun) => explainer.runner.hasRecord(replayOf(subject), bounds);
+  const exists = ({ setting: { bounds } }: ExplainedRun) =>
+    explainer.runner.client.hasRecord(replayOf(subject), bounds);
   const isShort = subject.run.events <= SHORT_RUN_EVENTS;
   const prefersUsual = isShort || shortest.limitMs === undefined || isOpen || (exists(usual) && !options.print);
   if (prefersUsual && reaches(await endOf(usual))) return usual;

@@ -34,7 +34,8 @@ export class Runners {
   get oldest(): RunningTest | undefined {
     const [first] = this.#playing;
     if (first === undefined) return undefined;
-    const [{ virtualMs, checkerSteps }, { name, sinceMs }] = first;
+    const [{ client }, { name, sinceMs }] = first;
+    const { virtualMs, checkerSteps } = client;
     return { name, realMs: performance.now() - sinceMs, virtualMs, checkerSteps };
   }
 
@@ -63,7 +64,7 @@ export class Runners {
   giveBack(runner: TestRunner): void {
     const use = this.#playing.get(runner);
     this.#playing.delete(runner);
-    if (use !== undefined && !runner.isClosed) this.#idle.push({ code: use.code, runner });
+    if (use !== undefined && !runner.client.isClosed) this.#idle.push({ code: use.code, runner });
   }
 
   /** Ends all runs, and tells where the oldest one stood. */
@@ -71,7 +72,7 @@ export class Runners {
     const { oldest } = this;
     const [runner, ...others] = this.#playing.keys();
     for (const other of others) other.close();
-    return oldest && { ...oldest, openCall: await runner?.interrupt() };
+    return oldest && { ...oldest, openCall: await runner?.client.interrupt() };
   }
 
   closeIdle(): void {

@@ -139,7 +139,7 @@ export class ScheduledRuns {
     }
     for (const { offer, code, name } of this.#runners.offers)
       while (offer.shares.waiting > 0 && this.#hasRoom(waiting))
-        void this.#work({ offer }, name, (runnerFor) => runnerFor(code).help(offer));
+        void this.#work({ offer }, name, (runnerFor) => runnerFor(code).client.help(offer));
   }
 
   /** @param planned absent for a share. */

@@ -6,7 +6,7 @@ import { known } from '../../../../../src/base/assert.ts';
 import { packagePath } from '../../../../../src/base/package-path.ts';
 import { remembered } from '../../../../../src/base/remembered.ts';
 import { type Failed, replayOf } from '../../../../../src/failures/explain/record-for.ts';
-import type { Observed } from '../../../../../src/runner/execution/test-runner.ts';
+import type { Observed } from '../../../../../src/runner/execution/worker-client.ts';
 import { VERDICTS } from '../../../../../src/runner/verdict/points.ts';
 import type { FinishedRun } from '../../../../../src/runner/verdict/run-result.ts';
 import { isRefuted } from '../../../../../src/testkit/lab-test/observations/observation.ts';
