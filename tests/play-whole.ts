@@ -1,5 +1,5 @@
-import { hostFor } from '../src/harness/nodes/host-for.ts';
-import type { Bundle } from '../src/languages/typescript/vm-host.ts';
+import type { Bundle } from '../src/harness/nodes/bundle.ts';
+import { hostFor } from '../src/languages/hosts.ts';
 import { type Player, playTest } from '../src/runner/execution/play-test.ts';
 import { type Aspect, observedRun } from '../src/testkit/lab-test/observed-run/observed-run.ts';
 import type { SingleRun } from '../src/testkit/lab-test/short-runs.ts';

@@ -14,6 +14,11 @@ export function isOutside(folder: string, path: string): boolean {
   return way.split(sep)[0] === '..' || isAbsolute(way);
 }
 
+/** Tells whether a path leads into a package that npm has installed. */
+export function isInPackage(path: string): boolean {
+  return path.split(sep).includes('node_modules');
+}
+
 /** An absolute path without links, in the letter case of the disk. A path to nothing is only made absolute. */
 export function realPath(path: string): string {
   // Plain `realpathSync` keeps the letter case that was typed.

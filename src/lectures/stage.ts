@@ -1,7 +1,8 @@
 import { known } from '../base/assert.ts';
+import type { Bundle } from '../harness/nodes/bundle.ts';
 import type { SimNode } from '../harness/nodes/sim-node.ts';
 import { World } from '../harness/world.ts';
-import { type Bundle, VmHost } from '../languages/typescript/vm-host.ts';
+import { hostFor } from '../languages/hosts.ts';
 import type { SourcePatch } from '../runner/submission/source-patch.ts';
 import type { Outcome, Step } from '../sdk/baseline.ts';
 import type { RunRecorder } from '../testkit/lab-test/observed-run/run-recorder.ts';
@@ -151,7 +152,7 @@ export async function onStage<T>(
   script: (stage: Stage) => Promise<T>,
   { seed = 1, clients = 3, topology = threeRegions, patches = [], recorder, onStage: tell }: StageOptions = {},
 ): Promise<T> {
-  const host = new VmHost(await bundleOf(system, patches, recorder !== undefined));
+  const host = hostFor(await bundleOf(system, patches, recorder !== undefined));
   const limits = { virtualMs: Infinity, eventsPerMs: Infinity, events: EVENTS_MAX, bytes: Infinity };
   const world = new World({ seed, host, limits, ...recorder?.options, notesPlaces: false });
   recorder?.options.onWorld?.(world);

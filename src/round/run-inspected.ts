@@ -1,9 +1,9 @@
 import inspector from 'node:inspector';
 import { pathToFileURL } from 'node:url';
+import { hostFor } from '../../languages/hosts.ts';
 import { known } from '../base/assert.ts';
 import { LabsError } from '../base/errors.ts';
 import { BUNDLE_NAME } from '../languages/typescript/build/bundle-source-map.ts';
-import { VmHost } from '../languages/typescript/vm-host.ts';
 import { type Player, playTest } from '../runner/execution/play-test.ts';
 import { ScheduledRuns } from '../runner/execution/schedule/scheduled-runs.ts';
 import type { LoadedSubmission } from '../runner/submission/loaded-submission.ts';
@@ -57,7 +57,7 @@ async function runHere(plannedRun: PlannedRun, submission: LoadedSubmission): Pr
     const code = isShown
       ? bundle
       : { ...bundle, code: bundle.code.slice(0, bundle.code.lastIndexOf('//#')), fileName: 'unwatched.js' };
-    return { ...(await observedRun(single, undefined, () => ({ seed, variation, host: new VmHost(code) }))), work: 0 };
+    return { ...(await observedRun(single, undefined, () => ({ seed, variation, host: hostFor(code) }))), work: 0 };
   };
   const main = { test, seed: plannedRun.seed, variation: { ...test.variation, ...plannedRun.variation } };
   const { run } = await playTest(main, true, { bundle, play });

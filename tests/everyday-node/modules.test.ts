@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { NODE_MODULES } from '../../src/harness/nodes/node-modules.ts';
+import { NODE_MODULES } from '../../src/harness/realm/node-modules.ts';
 import { ECHO, ELECTION, MAKE_RAFT, printedBy, realAnswers, simulatedAnswers } from './answers.ts';
 import { moduleOfUses } from './uses.ts';
 

@@ -1,4 +1,4 @@
-import { INLINED } from '../../languages/go/wasm/describe-panic.ts';
+import { INLINED } from '../../harness/nodes/bundle-error.ts';
 import { placesIn, type SourcePlace } from '../../runner/submission/stack-map.ts';
 import { STEPS_END } from '../../testkit/lab-test/failure.ts';
 import { type FailureValues, TEST_PASSES } from '../../testkit/lab-test/test-run.ts';

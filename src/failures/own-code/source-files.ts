@@ -1,8 +1,7 @@
 import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
-import { shownPath } from '../../base/paths.ts';
+import { isInPackage, shownPath } from '../../base/paths.ts';
 import { shownLine } from '../../base/shown-text.ts';
-import { isInPackage } from '../../languages/typescript/build/npm-packages.ts';
 import type { StackMap } from '../../runner/submission/stack-map.ts';
 
 /** Longer files are not shown: nobody wrote them by hand. */

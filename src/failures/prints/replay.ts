@@ -1,5 +1,4 @@
 import { LabsError } from '../../base/errors.ts';
-import { withReadings } from '../../languages/go/noted-run/turns.ts';
 import type { Bounds } from '../../runner/execution/work.ts';
 import type { Observed } from '../../runner/execution/worker-client.ts';
 import type { LoadedSubmission } from '../../runner/submission/loaded-submission.ts';
@@ -10,6 +9,7 @@ import type { RunRecord } from '../../testkit/lab-test/observed-run/run-record.t
 import { endOf } from '../../testkit/lab-test/test-run.ts';
 import { SourceFiles, type SourceVersion } from '../own-code/source-files.ts';
 import { type AddedPrint, type Probe, ProbePlan } from './probe-plan.ts';
+import { withReadings } from './with-readings.ts';
 
 /** A recorded run, and the way to make it again with probes. */
 export interface Replay {

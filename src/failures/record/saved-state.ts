@@ -1,7 +1,7 @@
-import { readGob } from '../../languages/go/source/read-gob.ts';
 import { readJson } from '../../testkit/lab-test/observed-run/read-json.ts';
 import { type Json, oncePerRun, type RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import { answeredCalls, commandOfEntry, numberIn, raftCalls, termOfEntry } from './raft-calls.ts';
+import { readGob } from './read-gob.ts';
 
 /** An entry of a server's log. */
 export interface LogEntry {

@@ -1,7 +1,8 @@
 import { compareRanks } from '../../base/compare-ranks.ts';
 import { groupsOf } from '../../base/group-by.ts';
+import type { WaitingGoroutines } from '../../harness/nodes/runtime.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
-import type { RecordedPromises, WaitingGoroutines } from '../../testkit/lab-test/observed-run/run-record.ts';
+import type { RecordedPromises } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { type LinesIn, msAt, PATIENCE_MS, type SeenLine, timeOf } from './wait.ts';
 
 /** Async functions with the same stack. */

@@ -4,6 +4,9 @@ export interface BundleError {
   stack: string;
 }
 
+/** In a stack, this follows the name of a frame that is listed after its caller. */
+export const INLINED = ', called from the line above';
+
 /** Reads the description that a node gives. The description is hostile until proven otherwise. */
 export function readBundleError(text: string): BundleError {
   try {

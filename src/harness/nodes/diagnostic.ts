@@ -10,7 +10,7 @@ export interface Diagnostic {
    * the code are known only in a run that notes them. `exit`: the program has ended itself with an error. `ignored`: the
    * program has handed over a value that the harness had to drop. `unsent`: an RPC has left out a field that had a value.
    * `locked`: a lock's owner cannot release it any more, but nobody has waited for it long enough for a `standstill`.
-   * `goroutines`: `stack` has all goroutines, as Go's runtime prints them.
+   * `goroutines`: `stack` is a dump of all goroutines, for `Runtime.waitsIn`.
    */
   kind: (typeof KINDS)[number];
   /** One sentence, without a name for the node. */
@@ -19,7 +19,7 @@ export interface Diagnostic {
   hint: string;
   /** A stack inside the bundle; empty when there is none. */
   stack: string;
-  /** `unsent`: the names of the field and of its struct. They take the place of the texts. */
+  /** `unsent`: the names of the field and of its struct. They take the place of `message` and `actual`. */
   field?: string;
   struct?: string;
   /**

@@ -1,6 +1,6 @@
 import type { RandomStream } from '../../base/random.ts';
+import type { DeviceWorld } from '../nodes/runtime.ts';
 import type { SimNode } from '../nodes/sim-node.ts';
-import type { World } from '../world.ts';
 
 /** The time of every operation, ms. Reading and writing long files takes longer. */
 const LATENCY_MS = [1, 2] as const;
@@ -23,7 +23,7 @@ export class FileDelays {
   readonly #random: RandomStream;
   readonly #waitedMs = new Map<SimNode, number>();
 
-  constructor(world: World) {
+  constructor(world: DeviceWorld) {
     this.#random = world.stream('files');
   }
 

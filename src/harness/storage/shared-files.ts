@@ -13,7 +13,7 @@ const MAX_CHARS = 256 * 1024 * 1024;
 
 /**
  * A directory that all nodes share (in the course: the working directory of MapReduce's processes; in the paper: GFS).
- * Nodes in Go have `JobFiles` instead.
+ * Nodes that make system calls get their folder from `OperatingSystem.shareMachine` instead.
  *
  * Reading and writing take virtual time. A reader of a file that is being written sees the part that is there. A
  * writer that crashes leaves a file that ends early. Renaming and removing are atomic and happen at once; only the

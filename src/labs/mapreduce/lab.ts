@@ -132,7 +132,7 @@ function watchLoneWorkers(world: World, files: number): () => void {
     },
   });
   // A job in Go may talk through sockets alone.
-  if (world.sockets) world.observers.add({ device: 'socket', onRequest: (node) => void mapped.delete(node) });
+  if (world.system) world.observers.add({ device: 'socket', onRequest: (node) => void mapped.delete(node) });
   return () => {
     if (lone !== undefined)
       throw new PropertyViolated(parallelMaps, { kind: 'lone-worker', node: lone.spec.name, files });

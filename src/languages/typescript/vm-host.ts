@@ -2,15 +2,16 @@ import vm from 'node:vm';
 import { assert, HarnessBug, known } from '../../base/assert.ts';
 import { machineTrouble } from '../../base/machine-trouble.ts';
 import { bootSeed } from '../../harness/nodes/boot-seed.ts';
-import { BufferAccount } from '../../harness/nodes/buffer-account.ts';
+import type { Bundle } from '../../harness/nodes/bundle.ts';
 import { type BundleError, readBundleError } from '../../harness/nodes/bundle-error.ts';
-import { createContext, isOfRealm, otherRealms } from '../../harness/nodes/contexts.ts';
 import { NOTE } from '../../harness/nodes/effects/format.ts';
 import type { Host } from '../../harness/nodes/host.ts';
 import { OUT_OF_MEMORY } from '../../harness/nodes/out-of-buffers.ts';
 import { preludeSource } from '../../harness/nodes/prelude-source.ts';
 import { type BootConfig, type NodeEvent, ProtocolViolation } from '../../harness/nodes/protocol.ts';
 import { codeNote } from '../../harness/nodes/variables/code-note.ts';
+import { createContext, isOfRealm, otherRealms } from '../../harness/realm/contexts.ts';
+import { BufferAccount } from './buffer-account.ts';
 import type { Furnishing } from './prelude/furnish.ts';
 import type { Probes } from './prelude/probes.ts';
 import { JsWatcher } from './variables/js-watcher.ts';
@@ -27,15 +28,6 @@ interface Realm {
   takePromiseNote(): unknown;
   takeBufferBytes(): unknown;
   makeProbes(sites: number): Probes;
-}
-
-export interface Bundle {
-  /** JavaScript whose value is a function that returns the record of programs. */
-  code: string;
-  /** Its name in stack traces. */
-  fileName: string;
-  /** The environment of its nodes. A host in another process does not get it. */
-  env?: Readonly<Record<string, string>> | undefined;
 }
 
 let preludeScript: vm.Script | undefined;

@@ -6,8 +6,8 @@ import { LabsError } from '../../base/errors.ts';
 import { packagePath } from '../../base/package-path.ts';
 import { realPath } from '../../base/paths.ts';
 import { findReference, HOW_TO_GET_REFERENCE, referencePath } from '../../base/reference-path.ts';
-import { REALM_SCRIPT } from '../../languages/typescript/build/bundle.ts';
-import type { Bundle } from '../../languages/typescript/vm-host.ts';
+import type { Bundle } from '../../harness/nodes/bundle.ts';
+import { REALM_SCRIPT } from '../../harness/realm/realm-script.ts';
 import { loadReference } from '../../round/selfcheck/load-reference.ts';
 import { applyPatches, patchedSources, type SourcePatch } from '../../runner/submission/source-patch.ts';
 

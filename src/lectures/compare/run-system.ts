@@ -1,6 +1,6 @@
 import type { Host } from '../../harness/nodes/host.ts';
 import { World } from '../../harness/world.ts';
-import { VmHost } from '../../languages/typescript/vm-host.ts';
+import { hostFor } from '../../languages/hosts.ts';
 import { RunDriver } from './run-driver.ts';
 import type { RunPlan } from './run-plan.ts';
 import { Deployment, type System } from './system.ts';
@@ -74,7 +74,7 @@ function scaled(plan: RunPlan, scale: number): RunPlan {
 
 /** The names of a system's roles. Only a deployed system has them, so this deploys it in a world that never runs. */
 export function rolesOf(system: System, topology: Topology): string[] {
-  const host = new VmHost({ code: '', fileName: '' });
+  const host = hostFor({ code: '', fileName: '' });
   try {
     return Object.keys(system.deploy(new Deployment(new World({ seed: 0, host }), topology), 1).roles);
   } finally {

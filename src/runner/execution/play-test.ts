@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
-import { isGo } from '../../harness/nodes/host-for.ts';
+import type { Bundle } from '../../harness/nodes/bundle.ts';
 import type { Variation } from '../../harness/variation.ts';
-import type { Bundle } from '../../languages/typescript/vm-host.ts';
+import { hostingOf } from '../../languages/hosts.ts';
 import type { ObservedRun } from '../../testkit/lab-test/observed-run/observed-run.ts';
 import { endsTest, hasShortRuns, playWhole, type SingleRun, type WholeRun } from '../../testkit/lab-test/short-runs.ts';
 import { type Outlook, playShare, type Share } from './shares/play-share.ts';
@@ -47,6 +47,7 @@ export async function playTest(
   const isVaried = OF_ONE_RUN.some((name) => variation[name] !== undefined);
   for (const name of OF_ONE_RUN) delete variation[name];
   const key = JSON.stringify([main.test.name, main.seed, { ...variation, races: variation.races === 'failure' }]);
+  const isGo = hostingOf(bundle).isGo === true;
   const isReplay = isWatched || isVaried;
   let work = 0;
   const playUnseen = async (single: SingleRun) => {
@@ -61,12 +62,12 @@ export async function playTest(
     latest = whole.run.failure?.cause === 'repeats' ? undefined : { bundle, key, whole };
   };
   if (share !== undefined && !isReplay) {
-    const { outlook, ...played } = await playShare(main, share, playUnseen, { isGo: isGo(bundle) });
+    const { outlook, ...played } = await playShare(main, share, playUnseen, { isGo });
     if (share.isInTurn && endsTest(played.run, share.place)) remember(played);
     return { run: played.run, observations: {}, work, outlook };
   }
   const remembered = isReplay && latest?.bundle === bundle && latest.key === key ? latest.whole : undefined;
-  const whole = remembered ?? (await playWhole({ ...main, variation }, playUnseen, { isGo: isGo(bundle) }));
+  const whole = remembered ?? (await playWhole({ ...main, variation }, playUnseen, { isGo }));
   remember(whole);
   if (!isReplay) return { run: whole.run, observations: {}, work };
   const { shown } = whole;

@@ -1,4 +1,4 @@
-import { BUNDLE_NAME } from '../../languages/typescript/build/bundle-source-map.ts';
+import { BUNDLE_NAME } from '../../harness/nodes/bundle.ts';
 import type { StartedRun } from '../../testkit/lab-test/run-test.ts';
 import type { Profile } from './messages.ts';
 

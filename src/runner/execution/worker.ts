@@ -6,15 +6,14 @@
 import { Worker } from 'node:worker_threads';
 import { HarnessBug } from '../../base/assert.ts';
 import { watchChecks } from '../../checker/check-linearizable.ts';
-import { checkBundle, hostFor, isGo } from '../../harness/nodes/host-for.ts';
+import type { Bundle } from '../../harness/nodes/bundle.ts';
 import { checkBundles, type LoadError } from '../../harness/nodes/process/check-bundles.ts';
 import { ChildPool, type ChildWatch } from '../../harness/nodes/process/child.ts';
 import { ProcessHost } from '../../harness/nodes/process/process-host.ts';
 import { type Budget, DEFAULT_LIMITS, workOf } from '../../harness/simulation/budget.ts';
 import { synchronousDrain } from '../../harness/simulation/drain.ts';
 import { definedTest } from '../../labs/registry.ts';
-import { GO_NODES_BYTES } from '../../languages/go/wasm/node-memory.ts';
-import type { Bundle } from '../../languages/typescript/vm-host.ts';
+import { hostingOf } from '../../languages/hosts.ts';
 import { SandboxedRealms } from '../../scenarios/realms/sandboxed-realms.ts';
 import { scenarioTest } from '../../scenarios/with-scenarios.ts';
 import type { LabTest } from '../../testkit/lab-test/lab-test.ts';
@@ -117,7 +116,7 @@ function startWatchdog({ stepCpuMs, cpuS, isolation }: InitMessage): void {
 function load(): LoadError[] {
   return [...bundles].flatMap(([entry, bundle]) => {
     countProgress();
-    const error = checkBundle(bundle);
+    const error = hostingOf(bundle).check?.(bundle);
     return error === undefined ? [] : [{ entry, ...error }];
   });
 }
@@ -125,20 +124,19 @@ function load(): LoadError[] {
 /** Number of nodes that wait ready for their first event: the size of a lab's smallest cluster. */
 const STRICT_SPARES = 3;
 
-const GO_NODES_MB = GO_NODES_BYTES / 2 ** 20;
-
 async function loadIsolated(isolation: ProcessIsolation, message: InitMessage): Promise<LoadError[]> {
   const { sandbox, isStrict } = isolation;
   const limits = { ...isolation.limits, cpuS: isolation.limits.cpuS + KERNEL_EXTRA_S };
   // A run is repeated when a reused child has died. The output of a verbose run would then appear twice.
   const common = { sandbox, limits, watch: childWatch(message), isReusing: !settings?.isVerbose };
+  const nodesMb = Math.max(0, ...bundles.values().map((bundle) => hostingOf(bundle).nodesMb ?? 0));
   const pool = new ChildPool({
     ...common,
-    limits: [...bundles.values()].some(isGo) ? { ...limits, nodesMb: GO_NODES_MB } : limits,
+    limits: nodesMb > 0 ? { ...limits, nodesMb } : limits,
     spares: isStrict ? STRICT_SPARES : 0,
   });
   children = { pool, realms: new SandboxedRealms(common), isStrict };
-  return checkBundles(pool, bundles);
+  return checkBundles(pool, bundles, hostingOf);
 }
 
 function endChildren(): void {
@@ -186,6 +184,7 @@ async function attempt(message: RunMessage): Promise<ResultMessage> {
     : definedTest(testId);
   const bundle = bundles.get(test.entry.name);
   if (bundle === undefined) throw new HarnessBug(`the worker cannot run ${testId}`);
+  const hosting = hostingOf(bundle);
   const startMs = performance.now();
   Atomics.add(progress, PROGRESS.runs, 1);
   Atomics.store(progress, PROGRESS.isInEnding, 0);
@@ -199,7 +198,9 @@ async function attempt(message: RunMessage): Promise<ResultMessage> {
     const observed = await observedRun(single.test, isShown ? aspect : undefined, () => ({
       seed: single.seed,
       variation: single.variation,
-      host: children ? new ProcessHost({ bundle, pool: children.pool, isStrict: children.isStrict }) : hostFor(bundle),
+      host: children
+        ? new ProcessHost({ bundle, hosting, pool: children.pool, isStrict: children.isStrict })
+        : hosting.open(bundle),
       onStart: (started) => {
         sampler.follow(started);
         meter.follow(started.world);

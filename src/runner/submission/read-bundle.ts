@@ -1,5 +1,5 @@
-import { BUNDLE_NAME } from '../../languages/typescript/build/bundle-source-map.ts';
-import type { Bundle } from '../../languages/typescript/vm-host.ts';
+import type { Bundle } from '../../harness/nodes/bundle.ts';
+import { BUNDLE_NAME } from '../../harness/nodes/bundle.ts';
 import { readCached } from './cache.ts';
 import type { BundleFiles } from './loaded-submission.ts';
 

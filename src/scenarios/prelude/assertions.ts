@@ -1,5 +1,5 @@
 import type { AssertionError } from 'node:assert';
-import { library } from '../../languages/typescript/prelude/console.ts';
+import { library } from '../../harness/realm/console.ts';
 import { Mistake, ONE_LINE } from '../mistake.ts';
 import type { Complaint } from '../protocol.ts';
 

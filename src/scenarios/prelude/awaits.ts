@@ -1,4 +1,4 @@
-import { define } from '../../languages/typescript/prelude/define.ts';
+import { define } from '../../harness/realm/define.ts';
 import { Mistake } from '../mistake.ts';
 import { type Complaint, SCRIPT_NAME, USE } from '../protocol.ts';
 import { assertionDetails, impossibleComparison, isAssertion, showValue } from './assertions.ts';

@@ -1,4 +1,4 @@
-import { define } from '../../languages/typescript/prelude/define.ts';
+import { define } from '../../harness/realm/define.ts';
 import { parseExactly, writable } from '../exact-json.ts';
 
 /** A number cannot hold every `int64`. Such an integer of a node in Go reaches a test as a BigInt, which can be compared and passed back. */

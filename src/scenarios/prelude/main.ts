@@ -1,6 +1,6 @@
 /** Runs inside a scenario's realm, before the script. It has no more rights than the script: the simulator checks all that it sends. */
 
-import { define } from '../../languages/typescript/prelude/define.ts';
+import { define } from '../../harness/realm/define.ts';
 import { Mistake } from '../mistake.ts';
 import { CONDITION, DISCARD, type Operation, type Services, TYPE, UNUSED, USE } from '../protocol.ts';
 import { Awaits, type Call } from './awaits.ts';

@@ -1,6 +1,6 @@
 import vm from 'node:vm';
-import { createContext, isOfRealm, otherRealms } from '../../harness/nodes/contexts.ts';
 import { scenarioPreludeSource } from '../../harness/nodes/prelude-source.ts';
+import { createContext, isOfRealm, otherRealms } from '../../harness/realm/contexts.ts';
 import type { createPrelude } from '../prelude/main.ts';
 import { type Realm, type RealmOwner, SCRIPT_NAME } from '../protocol.ts';
 

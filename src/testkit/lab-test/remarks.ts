@@ -3,9 +3,9 @@ import { showNumber } from '../../base/show-number.ts';
 import { type Valued, wordsIn } from '../../base/wording-table.ts';
 import type { Activity, WaitingCall } from '../../harness/activity.ts';
 import type { Pause } from '../../harness/nodes/hold.ts';
+import type { WaitingGoroutines } from '../../harness/nodes/runtime.ts';
 import { describeHold, durationOf, placeOf } from './describe-hold.ts';
 import type { NodeName } from './observations/kind.ts';
-import type { WaitingGoroutines } from './observed-run/run-record.ts';
 import { describeWaiting } from './waiting-goroutines.ts';
 
 interface RemarkWords {

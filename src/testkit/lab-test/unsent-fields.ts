@@ -1,7 +1,6 @@
 import { uniqueBy } from '../../base/group-by.ts';
 import type { Diagnostic } from '../../harness/nodes/diagnostic.ts';
 import type { World } from '../../harness/world.ts';
-import { exportAdvice } from '../../languages/go/wasm/describe-warning.ts';
 import { placeOf } from './explain-end.ts';
 import type { Finding } from './test-run.ts';
 
@@ -16,7 +15,7 @@ export function unsentFindings(diagnostics: readonly Diagnostic[], world: Pick<W
   const lost = diagnostics.filter(({ kind }) => kind === 'unsent');
   return uniqueBy(lost, ({ stack }) => stack)
     .slice(0, FIELDS_MAX)
-    .map(({ field = '', struct = '', stack }) => ({
+    .map(({ field = '', struct = '', hint, stack }) => ({
       reason: 'unsent field',
       key: `unsent ${stack}`,
       kind: 'safety',
@@ -26,13 +25,14 @@ export function unsentFindings(diagnostics: readonly Diagnostic[], world: Pick<W
       statement: 'an RPC carries only the fields whose names begin with a capital letter',
       observed: 'unsent-field',
       ...describeUnsent(field, struct),
+      hint,
       ...placeOf(world),
       stack,
     }));
 }
 
-function describeUnsent(field: string, struct: string): Pick<Finding, 'message' | 'expected' | 'actual' | 'hint'> {
+function describeUnsent(field: string, struct: string): Pick<Finding, 'message' | 'expected' | 'actual'> {
   const message = `an RPC has lost the value of the field ${field} of ${struct}`;
   const expected = 'the receiver gets every value that the sender has set';
-  return { message, expected, actual: message, hint: exportAdvice(field, struct) };
+  return { message, expected, actual: message };
 }

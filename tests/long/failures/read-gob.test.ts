@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { readGob } from '../../../src/languages/go/source/read-gob.ts';
+import { readGob } from '../../../src/failures/record/read-gob.ts';
 import { hasGo } from '../../go/has-go.ts';
 
 describe.skipIf(!hasGo())('what the encoder of Go has written', () => {

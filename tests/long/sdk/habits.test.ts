@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
+import type { Bundle } from '../../../src/harness/nodes/bundle.ts';
 import { placesOf } from '../../../src/harness/nodes/effects/read-effects.ts';
 import { isOutOfMemory } from '../../../src/harness/nodes/out-of-buffers.ts';
 import { EVENT } from '../../../src/harness/nodes/protocol.ts';
@@ -10,7 +11,6 @@ import { GoStackMap } from '../../../src/languages/go/build/go-stack-map.ts';
 import { findLabTree, type LabTree } from '../../../src/languages/go/build/go-target.ts';
 import { loadGo } from '../../../src/languages/go/build/load-go.ts';
 import { GoHost } from '../../../src/languages/go/wasm/go-host.ts';
-import type { Bundle } from '../../../src/languages/typescript/vm-host.ts';
 import { readBundle } from '../../../src/runner/submission/read-bundle.ts';
 import { hasGo } from '../../go/has-go.ts';
 

@@ -1,8 +1,8 @@
 import { packagePath } from '../../../src/base/package-path.ts';
+import { BUNDLE_NAME } from '../../../src/harness/nodes/bundle.ts';
 import type { Variation } from '../../../src/harness/variation.ts';
 import { TESTS } from '../../../src/labs/registry.ts';
 import { bundleSubmission } from '../../../src/languages/typescript/build/bundle.ts';
-import { BUNDLE_NAME } from '../../../src/languages/typescript/build/bundle-source-map.ts';
 import { locateEntry } from '../../../src/languages/typescript/build/locate.ts';
 import type { LabBug } from '../../../src/round/selfcheck/planted-bug.ts';
 import type { LabTest } from '../../../src/testkit/lab-test/lab-test.ts';

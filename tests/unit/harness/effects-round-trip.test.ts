@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { EFFECT, NOTE } from '../../../src/harness/nodes/effects/format.ts';
-import { Outbox } from '../../../src/harness/nodes/effects/outbox.ts';
 import { readEffects } from '../../../src/harness/nodes/effects/read-effects.ts';
+import { Outbox } from '../../../src/languages/typescript/prelude/outbox.ts';
 import { checkProperty } from '../../property.ts';
 import { type ReadEffect, recordEffects } from './effect-record.ts';
 

@@ -1,7 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { headlineOf } from '../../../src/languages/go/go-test/headline-of.ts';
 import { causesOf } from '../../../src/report/causes.ts';
 import { makeDocument } from '../../../src/report/document.ts';
 import { markdown } from '../../../src/report/formats/markdown.ts';
@@ -14,6 +13,7 @@ import { studentVerdicts } from '../../../src/round/live/student-verdicts.ts';
 import { makePlan } from '../../../src/round/plan/make-plan.ts';
 import { runContext } from '../../../src/round/plan/plan.ts';
 import { judgeOriginalRun } from '../../../src/runner/verdict/run-rulings.ts';
+import { headlineOf } from '../../../src/testkit/lab-test/headline-of.ts';
 import { checkProperty } from '../../property.ts';
 import {
   COURSE_NAMES,

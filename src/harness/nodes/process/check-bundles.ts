@@ -1,6 +1,6 @@
-import type { Bundle } from '../../../languages/typescript/vm-host.ts';
+import type { Bundle } from '../bundle.ts';
 import { type BundleError, readBundleError } from '../bundle-error.ts';
-import { isGo } from '../host-for.ts';
+import type { Hosting } from '../host.ts';
 import type { ChildPool } from './child.ts';
 import { BrokenChannel } from './frames.ts';
 import { type Death, describeDeath } from './nodes-died.ts';
@@ -14,7 +14,11 @@ export interface LoadError extends BundleError {
 }
 
 /** Runs the top level of a submission's bundles in a child of their own; returns the errors. */
-export async function checkBundles(pool: ChildPool, bundles: ReadonlyMap<string, Bundle>): Promise<LoadError[]> {
+export async function checkBundles(
+  pool: ChildPool,
+  bundles: ReadonlyMap<string, Bundle>,
+  hostingOf: (bundle: Bundle) => Hosting,
+): Promise<LoadError[]> {
   const child = pool.take();
   const errors: LoadError[] = [];
   for (const [entry, bundle] of bundles) {
@@ -28,8 +32,8 @@ export async function checkBundles(pool: ChildPool, bundles: ReadonlyMap<string,
       return [...errors, { entry, message: describeDeath(death, 'its top level'), stack: '', death }];
     }
   }
-  // The check runs no code of a Go program.
-  if ([...bundles.values()].every(isGo)) pool.putBackUnused(child);
+  // Without a check, no code of the submission has run.
+  if ([...bundles.values()].every((bundle) => hostingOf(bundle).check === undefined)) pool.putBackUnused(child);
   else child.close();
   return errors;
 }

@@ -1,8 +1,8 @@
-import type { PromiseNote } from '../../../languages/typescript/variables/promise-note.ts';
 import { notesOf } from '../effects/field-reader.ts';
 import { NOTE } from '../effects/format.ts';
 import type { Change } from './changes.ts';
 import { ENTRIES_MAX, entryOf } from './line-log.ts';
+import type { PromiseNote } from './promise-note.ts';
 import { READ_MAX, type Value } from './value.ts';
 
 /** A statement of the student. Its number is its position in the list of a bundle's sites. */

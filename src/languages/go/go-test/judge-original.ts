@@ -10,6 +10,7 @@ import { describeAccess } from '../../../testkit/lab-test/data-races.ts';
 import type { RulingName } from '../../../testkit/lab-test/during-run.ts';
 import { explainDeath } from '../../../testkit/lab-test/explain-death.ts';
 import { naming } from '../../../testkit/lab-test/failure.ts';
+import { headlineOf } from '../../../testkit/lab-test/headline-of.ts';
 import { SIMULATED_CALLS } from '../../../testkit/lab-test/lacking-calls.ts';
 import { endedBy } from '../../../testkit/lab-test/observations/endings.ts';
 import { isSubtest } from '../../../testkit/lab-test/original.ts';
@@ -17,9 +18,8 @@ import { ourPanic } from '../../../testkit/lab-test/our-panic.ts';
 import { blamedFirst, raceAdvice } from '../../../testkit/lab-test/race-advice.ts';
 import { remark } from '../../../testkit/lab-test/remarks.ts';
 import { PANIC_TITLE, type RunFailure, type RunStatus } from '../../../testkit/lab-test/test-run.ts';
-import { waitingGoroutines } from '../../../testkit/lab-test/waiting-goroutines.ts';
 import { type Complaint, framesOf, type Print } from '../wasm/machine/test-reports.ts';
-import { headlineOf } from './headline-of.ts';
+import { waitingGoroutines } from '../wasm/read-goroutines.ts';
 import { type BinaryEnd, CAPACITY, STEP_CPU_MS } from './messages.ts';
 
 interface OriginalVerdict {

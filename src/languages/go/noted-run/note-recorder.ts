@@ -1,7 +1,9 @@
 import { groupBy } from '../../../base/group-by.ts';
-import type { RunRecord, WaitingGoroutines } from '../../../testkit/lab-test/observed-run/run-record.ts';
-import { inGroups, waitingGoroutines } from '../../../testkit/lab-test/waiting-goroutines.ts';
+import type { WaitingGoroutines } from '../../../harness/nodes/runtime.ts';
+import type { RunRecord } from '../../../testkit/lab-test/observed-run/run-record.ts';
+import { inGroups } from '../../../testkit/lab-test/waiting-goroutines.ts';
 import type { NotedTurn, ProcessNotes } from '../wasm/process-notes.ts';
+import { waitingGoroutines } from '../wasm/read-goroutines.ts';
 import { NotedEffects } from './noted-effects.ts';
 import { NotedPrints, OUTPUT_NODE } from './noted-prints.ts';
 import { NotedProcess } from './noted-process.ts';

@@ -1,8 +1,8 @@
 import { withoutType } from '../../../testkit/lab-test/go-names.ts';
 import type { ClientCall, RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { TextTable } from '../../../testkit/lab-test/observed-run/text-table.ts';
-import { ownFrames } from '../../../testkit/lab-test/waiting-goroutines.ts';
 import { parseMessage } from '../../../testkit/raft/messages/parse-message.ts';
+import { ownFrames } from '../wasm/read-goroutines.ts';
 import { type Call, matchCalls, type Side } from './match-calls.ts';
 import { NotedCode } from './noted-code.ts';
 import { NotedSteps, type Server } from './noted-steps.ts';

@@ -1,4 +1,4 @@
-import type { BundleError } from '../../../harness/nodes/bundle-error.ts';
+import { type BundleError, INLINED } from '../../../harness/nodes/bundle-error.ts';
 import { isOurPanic } from './is-our-panic.ts';
 
 /** Of a crash that fills pages, so many lines are looked at. */
@@ -11,9 +11,6 @@ const OURS = /(^|\/)(labsnode|labsmain|labsfiles|labsnet|labssockets|labsexec|la
 /** `-trimpath` leaves import path and file name: Go's own packages have no dot in the first part, and are known. */
 const GO_ITSELF =
   /^(runtime|reflect|encoding|sync|time|syscall|internal|fmt|log|os|io|bytes|strings|sort|math|errors|container)\//;
-
-/** Follows the name of a frame that is listed after its caller. */
-export const INLINED = ', called from the line above';
 
 const PANIC = /^(panic|fatal error): /;
 

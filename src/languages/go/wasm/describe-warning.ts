@@ -46,7 +46,8 @@ export function describeWarning(line: string): Diagnostic {
     return { kind: 'ignored', message: ignored, actual: ignored, hint: VALID_APPLY, stack: '' };
   const stack = /\bfield \w+ of \w+(\.\w+)?|(?<=Register: )type \w+/.exec(line)?.[0] ?? '';
   const [, field, struct = ''] = UNSENT.exec(line) ?? [];
-  if (field !== undefined) return { kind: 'unsent', message: '', actual: '', hint: '', stack, field, struct };
+  if (field !== undefined)
+    return { kind: 'unsent', message: '', actual: '', hint: exportAdvice(field, struct), stack, field, struct };
   const hint = WARNINGS.flatMap(([pattern, advise]) => {
     const match = pattern.exec(line);
     return match === null ? [] : [advise(...match.slice(1))];
@@ -55,6 +56,6 @@ export function describeWarning(line: string): Diagnostic {
   return { kind: 'warning', message, actual: message, hint: hint[0] ?? '', stack };
 }
 
-export function exportAdvice(field: string, type: string): string {
+function exportAdvice(field: string, type: string): string {
   return `only exported (capitalized) fields are sent and persisted: capitalize the field ${field}${type === '' ? '' : ` of the struct ${type}`}, and check the other fields`;
 }

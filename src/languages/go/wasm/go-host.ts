@@ -1,16 +1,17 @@
 import { HarnessBug } from '../../../base/assert.ts';
+import type { Bundle } from '../../../harness/nodes/bundle.ts';
 import { LOADS_PLUGINS, NOTICE_LEVEL } from '../../../harness/nodes/diagnostic.ts';
 import { EFFECT } from '../../../harness/nodes/effects/format.ts';
 import type { Host, RunningLine } from '../../../harness/nodes/host.ts';
 import { OUT_OF_MEMORY } from '../../../harness/nodes/out-of-buffers.ts';
 import { type BootConfig, EVENT, killEvent, type NodeEvent, STANDALONE } from '../../../harness/nodes/protocol.ts';
 import { codeNote } from '../../../harness/nodes/variables/code-note.ts';
-import type { Bundle } from '../../typescript/vm-host.ts';
 import { BusyLoops } from './busy-loops.ts';
 import { workingFolderOf } from './files/folder-section.ts';
 import { type ClockMaker, GoClock } from './go-clock.ts';
 import { InstancePool } from './go-instance.ts';
 import { GoProgram } from './go-program.ts';
+import { GO_RUNTIME } from './go-runtime.ts';
 import { readCodeMap } from './hooks/code-map.ts';
 import { JS_GLOBAL } from './js-global.ts';
 import { JsValues } from './js-values.ts';
@@ -118,6 +119,7 @@ interface Unmade {
  */
 export class GoHost implements Host {
   readonly isGo = true;
+  readonly runtime = GO_RUNTIME;
   readonly #counters = new SharedCounters();
   readonly #bundle: Bundle;
   readonly #garbageBytes: number;

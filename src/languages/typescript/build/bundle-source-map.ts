@@ -1,9 +1,7 @@
 import { SourceMap, type SourceMapPayload } from 'node:module';
 import { shownText } from '../../../base/shown-text.ts';
+import { BUNDLE_NAME } from '../../../harness/nodes/bundle.ts';
 import { type SourcePlace, type StackMap, showPlace } from '../../../runner/submission/stack-map.ts';
-
-/** The file name of every bundle in stack traces. */
-export const BUNDLE_NAME = 'labs-bundle.js';
 
 /** Whoever throws may make up any stack: this much of it is looked at. */
 const STACK_LINES_MAX = 200;

@@ -1,7 +1,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { basename, dirname, extname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { unescape as unescapeUrl } from 'node:querystring';
-import type { BuildFailure, BuildOptions, BuildResult, Loader, Metafile, OnLoadResult, Plugin } from 'esbuild';
+import type { BuildFailure, BuildResult, Loader, Metafile, OnLoadResult, Plugin } from 'esbuild';
 import { known } from '../../../base/assert.ts';
 import { LabsError } from '../../../base/errors.ts';
 import { foldersAbove } from '../../../base/folders-above.ts';
@@ -9,7 +9,9 @@ import { brokenInstallation } from '../../../base/machine-trouble.ts';
 import { packagePath } from '../../../base/package-path.ts';
 import { realPath } from '../../../base/paths.ts';
 import { INPUT_BYTES_MAX, TOO_DEEP, tooDeepAt } from '../../../base/read-input.ts';
-import { FIRST_ES_MODULE } from '../../../harness/nodes/node-modules.ts';
+import { BUNDLE_NAME } from '../../../harness/nodes/bundle.ts';
+import { FIRST_ES_MODULE } from '../../../harness/realm/node-modules.ts';
+import { REALM_SCRIPT } from '../../../harness/realm/realm-script.ts';
 import type { BuildPaths } from '../../../runner/submission/cached-build.ts';
 import { requireOrdinaryFiles } from '../../../runner/submission/ordinary-files.ts';
 import { type ProbedFile, withProbes } from '../../../runner/submission/probed-file.ts';
@@ -19,7 +21,6 @@ import { unfinishedBuild } from '../../../runner/submission/unfinished-build.ts'
 import type { LabEntry } from '../../../testkit/lab-test/lab-entry.ts';
 import { asAbsentMember, buildError, describeError, OUR_FILE, refuse, unofferedPackages } from './build-error.ts';
 import type { BundleRequest } from './bundle-request.ts';
-import { BUNDLE_NAME } from './bundle-source-map.ts';
 import { withClassNames } from './class-names.ts';
 import { importRules } from './import-rules.ts';
 import { locateEntry } from './locate.ts';
@@ -37,38 +38,6 @@ export interface BuiltBundle extends BuildPaths {
   /** Source map of `code`, JSON; its sources are absolute paths. */
   map: string;
 }
-
-/**
- * Settings with which esbuild makes one script for a node's realm. The script's value is a function that returns the
- * exports of the entry.
- */
-export const REALM_SCRIPT = {
-  write: false,
-  bundle: true,
-  format: 'iife',
-  globalName: 'bundle',
-  // Packages that have a variant for Node have one for browsers: it asks for nothing that a node lacks.
-  platform: 'browser',
-  define: { global: 'globalThis', 'process.env.NODE_ENV': '"production"' },
-  target: 'es2023',
-  sourcemap: 'external',
-  sourcesContent: false,
-  metafile: true,
-  keepNames: false,
-  // Node runs every import and every call, whatever `sideEffects` in package.json or a `@__PURE__` says.
-  ignoreAnnotations: true,
-  legalComments: 'none',
-  tsconfigRaw: { compilerOptions: { useDefineForClassFields: true } },
-  logLevel: 'silent',
-  logLimit: 10,
-  logOverride: {
-    'unsupported-dynamic-import': 'error',
-    'unsupported-require-call': 'error',
-    'direct-eval': 'error',
-  },
-  banner: { js: '(function (labsScope) {' },
-  footer: { js: 'return bundle; })' },
-} as const satisfies BuildOptions;
 
 /** A lab's code may read `process.env` without loading `process`. The footer also ends the strict function. */
 const OF_LAB = {

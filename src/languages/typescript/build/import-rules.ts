@@ -5,8 +5,9 @@ import type { ImportKind, Message, OnResolveResult, Plugin, ResolveResult } from
 import { known } from '../../../base/assert.ts';
 import { orElse } from '../../../base/or-else.ts';
 import { packagePath } from '../../../base/package-path.ts';
+import { isInPackage } from '../../../base/paths.ts';
 import { findReference } from '../../../base/reference-path.ts';
-import type { NodeModuleName } from '../../../harness/nodes/node-modules.ts';
+import type { NodeModuleName } from '../../../harness/realm/node-modules.ts';
 import { readSettings } from '../../../runner/config/read-settings.ts';
 import { inCaseOfDisk } from '../../../runner/submission/file-at.ts';
 import { LAB_ENTRIES } from '../../../runner/submission/lab-entries.ts';
@@ -20,7 +21,7 @@ import {
   nodeModuleSource,
   REQUIRED_NODE,
 } from './node-imports.ts';
-import { isInPackage, type PackageLookup, packageOf } from './npm-packages.ts';
+import { type PackageLookup, packageOf } from './npm-packages.ts';
 import { OBSERVED_RAFT, observedRaft } from './observed-raft.ts';
 import { aliasedPlaces, type Tsconfig } from './tsconfig.ts';
 

@@ -1,8 +1,8 @@
 import type { OnLoadResult } from 'esbuild';
 import type { ErrorPlace } from '../../../base/errors.ts';
-import { NODE_MODULES, type NodeModuleName } from '../../../harness/nodes/node-modules.ts';
+import { isInPackage } from '../../../base/paths.ts';
+import { NODE_MODULES, type NodeModuleName } from '../../../harness/realm/node-modules.ts';
 import { BundleSourceMap } from './bundle-source-map.ts';
-import { isInPackage } from './npm-packages.ts';
 
 /** The namespaces of the modules that stand for those of Node. `import` gets named exports, which the bundler checks. */
 export const IMPORTED_NODE = 'labs-import';

@@ -3,16 +3,13 @@ import { basename, dirname, join, sep } from 'node:path';
 import satisfies from 'semver/functions/satisfies.js';
 import validRange from 'semver/ranges/valid.js';
 import { foldersAbove } from '../../../base/folders-above.ts';
+import { isInPackage } from '../../../base/paths.ts';
 import { remembered } from '../../../base/remembered.ts';
 import { asSettings, readSettings, type Settings } from '../../../runner/config/read-settings.ts';
 import { folderTree } from '../../../runner/submission/folder-tree.ts';
 
 /** Packages that no submission may look into: this tool, and the solutions of its labs. */
 export const OUR_PACKAGES = ['labs-6824', 'labs-reference'];
-
-export function isInPackage(path: string): boolean {
-  return path.split(sep).includes('node_modules');
-}
 
 /** Package → its range of versions, from the package.json in a folder. */
 function dependenciesIn(folder: string): Map<string, string> {

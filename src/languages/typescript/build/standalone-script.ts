@@ -1,7 +1,7 @@
 import type { BuildOptions, Plugin } from 'esbuild';
 import { packagePath } from '../../../base/package-path.ts';
-import { NODE_MODULES } from '../../../harness/nodes/node-modules.ts';
 import { STANDALONE } from '../../../harness/nodes/protocol.ts';
+import { NODE_MODULES } from '../../../harness/realm/node-modules.ts';
 import { META_MARKS, REQUIRE_MARKS } from './main-module.ts';
 
 /** The modules of `sdk/programs/maelstrom/stream-modules.ts`. */

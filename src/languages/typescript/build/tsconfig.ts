@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { foldersAbove } from '../../../base/folders-above.ts';
-import { isOutside, shownPath } from '../../../base/paths.ts';
+import { isInPackage, isOutside, shownPath } from '../../../base/paths.ts';
 import { shownText } from '../../../base/shown-text.ts';
 import { asSettings, readSettings, type Settings } from '../../../runner/config/read-settings.ts';
 import type { Grading } from '../../../runner/submission/submission.ts';
-import { isInPackage, type PackageLookup, packageOf } from './npm-packages.ts';
+import { type PackageLookup, packageOf } from './npm-packages.ts';
 
 /**
  * The part of a student's tsconfig.json that a build follows. esbuild could read the file itself, but it would also follow the

@@ -1,4 +1,4 @@
-import { define } from './define.ts';
+import { define } from '../../../harness/realm/define.ts';
 
 /** Virtual time zero as a wall-clock time: the first day of the course, 2022-01-11T00:00:00Z. */
 const EPOCH_MS = 1_641_859_200_000;

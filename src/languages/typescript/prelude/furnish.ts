@@ -1,16 +1,16 @@
 import { streamOf } from '../../../harness/nodes/boot-seed.ts';
-import type { Outbox } from '../../../harness/nodes/effects/outbox.ts';
-import type { NodeModuleName } from '../../../harness/nodes/node-modules.ts';
 import type { BootConfig } from '../../../harness/nodes/protocol.ts';
+import { installConsole, library } from '../../../harness/realm/console.ts';
+import { defineLazily } from '../../../harness/realm/define.ts';
+import type { Surroundings } from '../../../harness/realm/node/surroundings.ts';
+import type { NodeModuleName } from '../../../harness/realm/node-modules.ts';
+import { installWebGlobals } from '../../../harness/realm/web-globals.ts';
 import type { BundleScope } from '../../../sdk/runtime.ts';
-import { installConsole, library } from './console.ts';
-import { defineLazily } from './define.ts';
-import type { Surroundings } from './node/surroundings.ts';
+import type { Outbox } from './outbox.ts';
 import type { Timers } from './timers.ts';
-import { installWebGlobals } from './web-globals.ts';
 
 // `require` here is esbuild's: the modules are part of the prelude, and are evaluated on first use.
-declare const require: (path: string) => typeof import('./node/modules.ts');
+declare const require: (path: string) => typeof import('../../../harness/realm/node/modules.ts');
 
 /** The settings of a node's globals. The host adds what it knows about the bundle. */
 export interface Furnishing extends Pick<BootConfig, 'seed' | 'logs' | 'nowMs'> {
@@ -35,7 +35,8 @@ export function furnish(
     exit: (code) => outbox.exit(code),
     log: (level, text) => void (logs && outbox.log(level, text)),
   };
-  const nodeModule = (name: string) => require('./node/modules.ts').loadModule(name as NodeModuleName, around);
+  const nodeModule = (name: string) =>
+    require('../../../harness/realm/node/modules.ts').loadModule(name as NodeModuleName, around);
   timers.addNodeMethods(mayRefreshTimers);
   defineLazily(global, 'process', () => nodeModule('process'));
   defineLazily(global, 'Buffer', () => Reflect.get(nodeModule('buffer'), 'Buffer'));

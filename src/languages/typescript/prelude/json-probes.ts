@@ -1,5 +1,5 @@
+import { define } from '../../../harness/realm/define.ts';
 import type { Persister } from '../../../sdk/rpc.ts';
-import { define } from './define.ts';
 import type { Probes } from './probes.ts';
 import { ownStack, type PromiseProbes } from './promise-probes.ts';
 

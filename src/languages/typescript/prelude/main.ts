@@ -4,19 +4,19 @@
  */
 
 import { orElse } from '../../../base/or-else.ts';
-import { Outbox } from '../../../harness/nodes/effects/outbox.ts';
 import { type BootConfig, EVENT, STANDALONE, STANDALONE_LATER_S } from '../../../harness/nodes/protocol.ts';
+import { library } from '../../../harness/realm/console.ts';
+import { withoutHostFrames } from '../../../harness/realm/stack.ts';
 import type { Persister } from '../../../sdk/rpc.ts';
 import type { BundleScope, NodeRuntime, Program, ProgramFactory } from '../../../sdk/runtime.ts';
 import { guardBuffers } from './buffers.ts';
 import { installClock } from './clock.ts';
-import { library } from './console.ts';
 import { furnish } from './furnish.ts';
 import { levelLanguage } from './language.ts';
+import { Outbox } from './outbox.ts';
 import { createPersister } from './persister.ts';
 import type { ReadingProbes } from './reading-probes.ts';
 import { rpcJson } from './rpc-json.ts';
-import { withoutHostFrames } from './stack.ts';
 import { Timers } from './timers.ts';
 
 // `require` here is esbuild's: the probes are evaluated only if somebody looks at the node.

@@ -1,5 +1,5 @@
-import type { Outbox } from '../../../harness/nodes/effects/outbox.ts';
 import type { Persister } from '../../../sdk/rpc.ts';
+import type { Outbox } from './outbox.ts';
 
 /** Texts shorter than this are not compared: a short state is written whole. */
 const WORTHWHILE_CHARS = 256;

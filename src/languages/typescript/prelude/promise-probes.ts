@@ -1,5 +1,6 @@
-import { type Await, type Misuse, type PromiseNote, USE, type Use } from '../variables/promise-note.ts';
-import { withoutHostFrames } from './stack.ts';
+import type { Await, Misuse, PromiseNote } from '../../../harness/nodes/variables/promise-note.ts';
+import { withoutHostFrames } from '../../../harness/realm/stack.ts';
+import { USE, type Use } from '../variables/value-uses.ts';
 
 /** One call of an async function. */
 interface Frame {

@@ -1,4 +1,3 @@
-import type { Outbox } from '../../../harness/nodes/effects/outbox.ts';
 import {
   READING,
   READING_CHARS,
@@ -8,6 +7,7 @@ import {
 } from '../../../harness/nodes/variables/reading.ts';
 import { quoted, showValue, UNREAD, type Value } from '../../../harness/nodes/variables/value.ts';
 import { JsonProbes } from './json-probes.ts';
+import type { Outbox } from './outbox.ts';
 import { Probes } from './probes.ts';
 import { PromiseProbes } from './promise-probes.ts';
 

@@ -1,7 +1,7 @@
 import { NAN_DELAY, NOTICE_LEVEL } from '../../../harness/nodes/diagnostic.ts';
-import type { Outbox } from '../../../harness/nodes/effects/outbox.ts';
-import { define } from './define.ts';
-import { withoutHostFrames } from './stack.ts';
+import { define } from '../../../harness/realm/define.ts';
+import { withoutHostFrames } from '../../../harness/realm/stack.ts';
+import type { Outbox } from './outbox.ts';
 
 type Callback = (...args: unknown[]) => unknown;
 

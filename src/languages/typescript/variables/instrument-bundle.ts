@@ -11,12 +11,11 @@ import {
   parse,
   type UnaryExpression,
 } from 'acorn';
-import { FIRST_ES_MODULE } from '../../../harness/nodes/node-modules.ts';
 import type { Site } from '../../../harness/nodes/variables/code-note.ts';
+import { FIRST_ES_MODULE } from '../../../harness/realm/node-modules.ts';
 import { type InstrumentedBundle, PROBES } from './instrumented-bundle.ts';
-import { USE, type Use } from './promise-note.ts';
 import { childrenOf, mayStopEarly, nameOf, namesIn, namesInInnerFunctions, targetsOf, variablesOf } from './syntax.ts';
-import { usesOfParts } from './value-uses.ts';
+import { USE, type Use, usesOfParts } from './value-uses.ts';
 
 /** Methods of arrays, maps and sets that change them. */
 const CHANGES_ALL = /^(push|pop|shift|unshift|splice|sort|reverse|fill|copyWithin|clear)$/;

@@ -1,5 +1,8 @@
 import type { AnyNode } from 'acorn';
-import { USE, type Use } from './promise-note.ts';
+
+/** What the code around an expression does with its value. A string is the name of the constant that gets it. */
+export type Use = (typeof USE)[keyof typeof USE] | string;
+export const USE = { other: 0, dropped: 1, tested: 2 } as const;
 
 /**
  * What a node does with the values of its parts. It leaves out the parts that V8 quotes in its errors, such as the function of

@@ -12,7 +12,6 @@ import type { TraceEntry } from '../../../harness/trace/trace.ts';
 import type { World } from '../../../harness/world.ts';
 import type { RunOptions } from '../run-test.ts';
 import { shownFailure, type TestRun } from '../test-run.ts';
-import { waitingGoroutines } from '../waiting-goroutines.ts';
 import { CodeRecorder } from './code-recorder.ts';
 import { LOG_DATE } from './log-entry.ts';
 import { describeFault, isCutOff } from './recorded-fault.ts';
@@ -91,7 +90,7 @@ export class RunRecorder implements Observer {
       world.observers.add(this);
     },
     onTrace: (entry) => this.#add(entry),
-    onGoroutines: (node, dump) => this.#goroutines.push(...waitingGoroutines(dump).map((each) => ({ ...each, node }))),
+    onGoroutines: (node, waiting) => this.#goroutines.push(...waiting.map((each) => ({ ...each, node }))),
     onLog: ({ level, text }) => {
       const prints = (this.#effects.prints ??= []);
       if (level === READING_LEVEL) this.#readings.add(prints, text);

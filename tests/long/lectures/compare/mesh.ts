@@ -4,9 +4,10 @@ import type { ViewArgs, ViewReply } from '../../../../reference/systems/bitcoin/
 import type { ChainDescription, PeerOptions } from '../../../../reference/systems/bitcoin/peer.ts';
 import { type Output, signedTransaction, type Transaction } from '../../../../reference/systems/bitcoin/transaction.ts';
 import { HashPower } from '../../../../src/harness/machine/hash-power.ts';
+import type { Bundle } from '../../../../src/harness/nodes/bundle.ts';
 import type { SimNode } from '../../../../src/harness/nodes/sim-node.ts';
 import { World } from '../../../../src/harness/world.ts';
-import { type Bundle, VmHost } from '../../../../src/languages/typescript/vm-host.ts';
+import { VmHost } from '../../../../src/languages/typescript/vm-host.ts';
 import { bundleSystem } from '../../../../src/lectures/compare/bundle-system.ts';
 
 /** A chain with a block every ten seconds, which takes 128 hashes on average. */

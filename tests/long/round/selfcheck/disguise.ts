@@ -1,5 +1,5 @@
 import { known } from '../../../../src/base/assert.ts';
-import type { Bundle } from '../../../../src/languages/typescript/vm-host.ts';
+import type { Bundle } from '../../../../src/harness/nodes/bundle.ts';
 
 export interface Disguise {
   title: string;

@@ -1,7 +1,7 @@
 import { known } from '../../../../src/base/assert.ts';
 import { packagePath } from '../../../../src/base/package-path.ts';
+import type { Bundle } from '../../../../src/harness/nodes/bundle.ts';
 import { findSubmission } from '../../../../src/languages/find-submission.ts';
-import type { Bundle } from '../../../../src/languages/typescript/vm-host.ts';
 import { loadConfig } from '../../../../src/runner/config/load-config.ts';
 import { readBundle } from '../../../../src/runner/submission/read-bundle.ts';
 import type { LoadOptions } from '../../../../src/runner/submission/submission.ts';

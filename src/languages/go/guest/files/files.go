@@ -1,5 +1,5 @@
 // Package files passes a program's system calls on to the file system that the processes of a MapReduce job share
-// (src/harness/storage/job-files.ts). All rules of files are there. This package only saves requests (buffers.go).
+// (src/languages/go/wasm/files/job-files.ts). All rules of files are there. This package only saves requests (buffers.go).
 package files
 
 import (

@@ -1,5 +1,5 @@
 // Joins the package node in a lab's program that has sockets. It gives src/languages/go/guest/sockets the calls that
-// src/languages/go/guest/system gives it under `labs go test`. They lead to src/harness/network/socket-device.ts.
+// src/languages/go/guest/system gives it under `labs go test`. They lead to src/languages/go/wasm/socket-device.ts.
 package node
 
 import (

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import vm from 'node:vm';
 import { expect, test } from 'vitest';
-import { NODE_MODULES } from '../../../../../src/harness/nodes/node-modules.ts';
+import { NODE_MODULES } from '../../../../../src/harness/realm/node-modules.ts';
 import { folderWith } from '../../../../cli/labs.ts';
 import { tsc } from '../../../../tsc.ts';
 import { bootNode } from './node-realm.ts';

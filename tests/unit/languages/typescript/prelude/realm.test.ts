@@ -1,6 +1,6 @@
 import vm from 'node:vm';
 import { expect, test } from 'vitest';
-import { NODE_MODULES } from '../../../../../src/harness/nodes/node-modules.ts';
+import { NODE_MODULES } from '../../../../../src/harness/realm/node-modules.ts';
 import { bootNode } from './node-realm.ts';
 
 const ABSENT = `Atomics SharedArrayBuffer WebAssembly WeakRef FinalizationRegistry Intl Temporal

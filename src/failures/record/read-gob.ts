@@ -1,6 +1,6 @@
-import { textOfBytes } from '../../../base/packed-text.ts';
-import { shownText } from '../../../base/shown-text.ts';
-import type { Json } from '../../../testkit/lab-test/observed-run/read-json.ts';
+import { textOfBytes } from '../../base/packed-text.ts';
+import { shownText } from '../../base/shown-text.ts';
+import type { Json } from '../../testkit/lab-test/observed-run/read-json.ts';
 
 type GobType =
   | { kind: 'list'; element: number }

@@ -5,7 +5,7 @@ const ASSERT = [
   'strictEqual', 'throws',
 ];
 
-/** The modules of Node that a simulated node has, and their exports. `prelude/node` implements them, and `sdk/node.d.ts` has their types. */
+/** The modules of Node that a simulated node has, and their exports. `node/` implements them, and `sdk/node.d.ts` has their types. */
 // biome-ignore format: lists of words
 export const NODE_MODULES = {
   assert: ASSERT,

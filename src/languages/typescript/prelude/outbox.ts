@@ -1,5 +1,5 @@
-import { withoutHostFrames } from '../../../languages/typescript/prelude/stack.ts';
-import { EFFECT, type Effects, keptOutput, NOTE } from './format.ts';
+import { EFFECT, type Effects, keptOutput, NOTE } from '../../../harness/nodes/effects/format.ts';
+import { withoutHostFrames } from '../../../harness/realm/stack.ts';
 
 const { stringify } = JSON;
 

@@ -1,5 +1,5 @@
-import { attempt, FileError, type Inode } from '../../languages/go/wasm/files/inodes.ts';
-import type { ProcessFiles } from '../../languages/go/wasm/files/process-files.ts';
+import { attempt, FileError, type Inode } from './inodes.ts';
+import type { ProcessFiles } from './process-files.ts';
 
 /** A write in progress. */
 export interface SlowWrite {

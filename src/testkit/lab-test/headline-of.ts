@@ -1,4 +1,4 @@
-import { aroundDifference } from '../../../base/around-difference.ts';
+import { aroundDifference } from '../../base/around-difference.ts';
 
 /** testify begins with a stack, and says what is wrong under `Error`. An empty line comes before its diff. */
 const OF_TESTIFY = /^Error Trace:\t[\s\S]*?\n\tError: +\t(.*(?:\n\t +\t.+)*)/;

@@ -1,16 +1,21 @@
 import { posix } from 'node:path';
-import { known } from '../../base/assert.ts';
-import { FILE_CALLS, natural, PROCESS_CALLS, position } from '../../languages/go/wasm/files/file-calls.ts';
-import { attempt, FileError, type Inode } from '../../languages/go/wasm/files/inodes.ts';
-import { HAND_OUT, labFiles } from '../../languages/go/wasm/files/node-files.ts';
-import { OPEN_FLAGS, ProcessFiles } from '../../languages/go/wasm/files/process-files.ts';
-import { EPOCH_S } from '../../languages/go/wasm/go-clock.ts';
-import type { JsTable, JsValue } from '../../languages/go/wasm/js-values.ts';
-import { ProtocolViolation } from '../nodes/protocol.ts';
-import type { SimNode } from '../nodes/sim-node.ts';
-import type { World } from '../world.ts';
-import { FileDelays } from './file-delays.ts';
-import { argumentsOf, type FileOperation, REPORTED, type SharedFolder } from './file-operation.ts';
+import { known } from '../../../../base/assert.ts';
+import { ProtocolViolation } from '../../../../harness/nodes/protocol.ts';
+import type { DeviceWorld, WorkingFolders } from '../../../../harness/nodes/runtime.ts';
+import type { SimNode } from '../../../../harness/nodes/sim-node.ts';
+import { FileDelays } from '../../../../harness/storage/file-delays.ts';
+import {
+  argumentsOf,
+  type FileOperation,
+  REPORTED,
+  type SharedFolder,
+} from '../../../../harness/storage/file-operation.ts';
+import { EPOCH_S } from '../go-clock.ts';
+import type { JsTable, JsValue } from '../js-values.ts';
+import { FILE_CALLS, natural, PROCESS_CALLS, position } from './file-calls.ts';
+import { attempt, FileError, type Inode } from './inodes.ts';
+import { HAND_OUT, labFiles } from './node-files.ts';
+import { OPEN_FLAGS, ProcessFiles } from './process-files.ts';
 import { type SlowWrite, SlowWrites } from './slow-writes.ts';
 
 const { O_WRONLY, O_RDWR, O_CREAT, O_TRUNC, O_APPEND } = OPEN_FLAGS;
@@ -24,12 +29,6 @@ const OUTPUT_BYTES_MAX = 2 ** 26;
 const OFFSET_MAX = 999_999_999;
 /** The attributes of a file, in the order in which `src/languages/go/guest/files` reads them. */
 const STAT = ['ino', 'mode', 'nlink', 'uid', 'size', 'blksize', 'blocks', 'atimeMs', 'mtimeMs'];
-
-/** Working folders, relative to the hand-out's `src`. */
-interface Folders {
-  coordinatorFolder: string;
-  workerFolder: string;
-}
 
 interface Process {
   node: SimNode;
@@ -51,8 +50,8 @@ type Outcome = string | { ms: number; end(): string };
 export class JobFiles implements SharedFolder {
   readonly device = 'os';
   onOperation: SharedFolder['onOperation'];
-  readonly #world: World;
-  readonly #folders: Folders;
+  readonly #world: DeviceWorld;
+  readonly #folders: WorkingFolders;
   readonly #delays: FileDelays;
   readonly #writes = new SlowWrites();
   /** The tester's view. */
@@ -65,7 +64,7 @@ export class JobFiles implements SharedFolder {
   /** One file's share of the output, as of the last listing. */
   #readBytesMax = OUTPUT_BYTES_MAX;
 
-  constructor(world: World, folders: Folders) {
+  constructor(world: DeviceWorld, folders: WorkingFolders) {
     this.#world = world;
     this.#folders = folders;
     this.#delays = new FileDelays(world);

@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { ProtocolViolation } from '../../../../src/harness/nodes/protocol.ts';
-import { JobFiles } from '../../../../src/harness/storage/job-files.ts';
 import { World } from '../../../../src/harness/world.ts';
 import { folderSection, workingFolderOf } from '../../../../src/languages/go/wasm/files/folder-section.ts';
+import { JobFiles } from '../../../../src/languages/go/wasm/files/job-files.ts';
 import { nodeFiles } from '../../../../src/languages/go/wasm/files/node-files.ts';
 import { OPEN_FLAGS } from '../../../../src/languages/go/wasm/files/process-files.ts';
 import { VmHost } from '../../../../src/languages/typescript/vm-host.ts';

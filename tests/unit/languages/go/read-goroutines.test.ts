@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { describeWaiting, waitingGoroutines } from '../../../src/testkit/lab-test/waiting-goroutines.ts';
+import { waitingGoroutines } from '../../../../src/languages/go/wasm/read-goroutines.ts';
+import { describeWaiting } from '../../../../src/testkit/lab-test/waiting-goroutines.ts';
 
 /** A goroutine as Go prints it. A frame is a function and its place, with a space between them. */
 function goroutine(state: string, ...frames: string[]): string {

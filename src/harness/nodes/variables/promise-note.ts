@@ -1,7 +1,3 @@
-/** What the code around an expression does with its value. A string is the name of the constant that gets it. */
-export type Use = (typeof USE)[keyof typeof USE] | string;
-export const USE = { other: 0, dropped: 1, tested: 2 } as const;
-
 /** An async function that has stopped at an `await`, or a call of the test or an RPC whose answer is a pending promise. */
 export interface Await {
   /** It is unique until the node restarts. */

@@ -1,4 +1,4 @@
-import type { NodeModuleName } from '../../../../harness/nodes/node-modules.ts';
+import type { NodeModuleName } from '../node-modules.ts';
 import type { Surroundings } from './surroundings.ts';
 
 // `require` here is esbuild's: each module is evaluated when a node first uses it.

@@ -1,15 +1,13 @@
 /**
- * The program of a sandboxed child process. The program takes requests on standard input and answers on standard output,
+ * The work of a sandboxed child process. The child takes requests on standard input and answers on standard output,
  * one at a time. It decides nothing and knows nothing but the node protocol.
  */
 
 import { writeSync } from 'node:fs';
-import { GoHost } from '../../../languages/go/wasm/go-host.ts';
-import type { Bundle } from '../../../languages/typescript/vm-host.ts';
 import { RUN_LIMITS } from '../../run-limits.ts';
 import { runLoop } from '../../simulation/drain.ts';
-import type { Host } from '../host.ts';
-import { checkBundle, hostFor, isGo } from '../host-for.ts';
+import type { Bundle } from '../bundle.ts';
+import type { Host, Hosting } from '../host.ts';
 import type { EventKind, NodeEvent } from '../protocol.ts';
 import { BrokenChannel, FrameReader, FrameWriter } from './frames.ts';
 import { HOST_FAILED, REQUEST } from './request.ts';
@@ -49,26 +47,28 @@ function readEvent(): NodeEvent {
   };
 }
 
-function* serve(drain: () => boolean): Generator<void, never> {
+function* serve(hostingOf: (bundle: Bundle) => Hosting, drain: () => boolean): Generator<void, never> {
   let host: Host | undefined;
   answer('', '');
   for (;;) {
     reader.receive();
     const request = reader.uint32();
     if (request === REQUEST.check) {
-      const error = checkBundle(readBundle());
+      const bundle = readBundle();
+      const error = hostingOf(bundle).check?.(bundle);
       answer('', error === undefined ? '' : JSON.stringify(error));
       continue;
     }
     if (request === REQUEST.load) {
       host?.close();
-      host = hostFor(readBundle());
+      const bundle = readBundle();
+      host = hostingOf(bundle).open(bundle);
       answer('', '');
       continue;
     }
     if (request === REQUEST.counters) {
       const values = reader.text();
-      if (host instanceof GoHost) host.restoreCounters(values);
+      host?.restoreCounters?.(values);
       answer('', '');
       continue;
     }
@@ -85,8 +85,8 @@ function* serve(drain: () => boolean): Generator<void, never> {
       if (!drain()) yield;
       step = [host?.collect(nodeId) ?? '', host?.takeNotes(nodeId) ?? ''];
     } catch (error) {
-      // All that a Go program does wrong is in its notes. JavaScript has ways to make its host throw.
-      if (lastBundle === undefined || !isGo(lastBundle) || !(error instanceof Error)) throw error;
+      // JavaScript has ways to make its host throw.
+      if (lastBundle === undefined || !hostingOf(lastBundle).containsErrors || !(error instanceof Error)) throw error;
       step = ['', HOST_FAILED + error.message];
     }
     answer(...step);
@@ -101,4 +101,7 @@ function onEnd(error: unknown): void {
   process.exit(1);
 }
 
-runLoop(serve).catch(onEnd);
+/** Answers requests until the harness has gone, and then ends the process. */
+export function serveNodes(hostingOf: (bundle: Bundle) => Hosting): void {
+  runLoop((drain) => serve(hostingOf, drain)).catch(onEnd);
+}

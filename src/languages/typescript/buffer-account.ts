@@ -1,5 +1,5 @@
 import { collectGarbage } from '../../base/engine-options.ts';
-import { RUN_LIMITS } from '../run-limits.ts';
+import { RUN_LIMITS } from '../../harness/run-limits.ts';
 
 /** Both a worker and a sandboxed child are started with the config's memory as the size of their heap. */
 const HEAP_MB = Number(/--max-old-space-size=(\d+)/.exec(process.execArgv.join(' '))?.[1] ?? Number.POSITIVE_INFINITY);

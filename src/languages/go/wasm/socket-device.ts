@@ -1,8 +1,9 @@
-import { type Answer, Sockets } from '../../languages/go/wasm/machine/sockets.ts';
-import { ProtocolViolation } from '../nodes/protocol.ts';
-import type { SimNode } from '../nodes/sim-node.ts';
-import type { Observer } from '../observer.ts';
-import { argumentsOf } from '../storage/file-operation.ts';
+import { ProtocolViolation } from '../../../harness/nodes/protocol.ts';
+import type { DeviceWorld } from '../../../harness/nodes/runtime.ts';
+import type { SimNode } from '../../../harness/nodes/sim-node.ts';
+import type { Observer } from '../../../harness/observer.ts';
+import { argumentsOf } from '../../../harness/storage/file-operation.ts';
+import { type Answer, Sockets } from './machine/sockets.ts';
 
 /** The time until a system call returns. */
 const LATENCY_MS = 0.1;
@@ -10,22 +11,16 @@ const LATENCY_MS = 0.1;
 const [BYTES_MAX, SOCKET_BYTES] = [256 * 2 ** 20, 512];
 const NAME_BYTES_MAX = 300;
 
-/** The part of the world that the device uses. */
-interface World {
-  readonly nodes: readonly SimNode[];
-  answer(node: SimNode, requestId: number, answer: { value: string } | { error: string }, delayMs: number): void;
-}
-
 /** The stream sockets of nodes in Go (`src/languages/go/guest/node-sockets`). No fault hits them. */
 export class SocketDevice implements Observer {
   readonly device = 'socket';
   /** True if all nodes run on one machine. Otherwise a node reaches only itself, and has no way around the network. */
   isShared = false;
-  readonly #world: World;
+  readonly #world: DeviceWorld;
   readonly #machines = new Map<SimNode | undefined, Sockets>();
   #usedBytes = 0;
 
-  constructor(world: World) {
+  constructor(world: DeviceWorld) {
     this.#world = world;
   }
 

@@ -1,23 +1,26 @@
-import type { Outbox } from '../../../harness/nodes/effects/outbox.ts';
 import { define } from './define.ts';
 import { withoutHostFrames } from './stack.ts';
 
 type Log = (...args: unknown[]) => void;
 
+interface Output {
+  log(level: string, text: string): void;
+}
+
 const LEVELS = ['log', 'info', 'debug', 'warn', 'error', 'trace'] as const;
 
 /**
- * Replaces the inspector's console. With an `outbox` (`labs test --verbose`), output is noted there. Without one,
- * nobody reads the output, and nothing is formatted.
+ * Replaces the inspector's console. With an `output` (`labs test --verbose`), the lines go there. Without one,
+ * nobody reads them, and nothing is formatted.
  */
-export function installConsole(global: typeof globalThis, outbox: Pick<Outbox, 'log'> | undefined): void {
+export function installConsole(global: typeof globalThis, output: Output | undefined): void {
   const nothing = () => {};
-  const console = loggingMethods(global, outbox ?? { log: nothing });
-  if (outbox === undefined) for (const name of Object.keys(console)) console[name] = nothing;
+  const console = loggingMethods(global, output ?? { log: nothing });
+  if (output === undefined) for (const name of Object.keys(console)) console[name] = nothing;
   define(global, 'console', console);
 }
 
-function loggingMethods(global: typeof globalThis, outbox: Pick<Outbox, 'log'>): Record<string, Log> {
+function loggingMethods(global: typeof globalThis, output: Output): Record<string, Log> {
   const counts = new Map<string, number>();
   const starts = new Map<string, number>();
   const { performance } = global;
@@ -25,7 +28,7 @@ function loggingMethods(global: typeof globalThis, outbox: Pick<Outbox, 'log'>):
 
   const write = (level: string, args: readonly unknown[]) => {
     const text = format(args);
-    outbox.log(level, indent === '' ? text : `${indent}${text.replaceAll('\n', `\n${indent}`)}`);
+    output.log(level, indent === '' ? text : `${indent}${text.replaceAll('\n', `\n${indent}`)}`);
   };
   const group: Log = (...labels) => {
     if (labels.length > 0) write('log', labels);

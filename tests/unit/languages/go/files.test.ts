@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { FILE_CALLS, PROCESS_CALLS } from '../../../src/languages/go/wasm/files/file-calls.ts';
-import { FileSystem } from '../../../src/languages/go/wasm/files/file-system.ts';
-import { nodeFiles } from '../../../src/languages/go/wasm/files/node-files.ts';
-import { OPEN_FLAGS, ProcessFiles } from '../../../src/languages/go/wasm/files/process-files.ts';
-import type { JsValue } from '../../../src/languages/go/wasm/js-values.ts';
+import { FILE_CALLS, PROCESS_CALLS } from '../../../../src/languages/go/wasm/files/file-calls.ts';
+import { FileSystem } from '../../../../src/languages/go/wasm/files/file-system.ts';
+import { nodeFiles } from '../../../../src/languages/go/wasm/files/node-files.ts';
+import { OPEN_FLAGS, ProcessFiles } from '../../../../src/languages/go/wasm/files/process-files.ts';
+import type { JsValue } from '../../../../src/languages/go/wasm/js-values.ts';
 
 const CREATE = OPEN_FLAGS.O_RDWR | OPEN_FLAGS.O_CREAT;
 
