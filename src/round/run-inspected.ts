@@ -1,9 +1,9 @@
 import inspector from 'node:inspector';
 import { pathToFileURL } from 'node:url';
-import { hostFor } from '../../languages/hosts.ts';
 import { known } from '../base/assert.ts';
 import { LabsError } from '../base/errors.ts';
-import { BUNDLE_NAME } from '../languages/typescript/build/bundle-source-map.ts';
+import { BUNDLE_NAME } from '../harness/nodes/bundle.ts';
+import { hostFor } from '../languages/hosts.ts';
 import { type Player, playTest } from '../runner/execution/play-test.ts';
 import { ScheduledRuns } from '../runner/execution/schedule/scheduled-runs.ts';
 import type { LoadedSubmission } from '../runner/submission/loaded-submission.ts';

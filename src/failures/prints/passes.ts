@@ -2,11 +2,11 @@ import { compareRanks } from '../../base/compare-ranks.ts';
 import { uniqueBy } from '../../base/group-by.ts';
 import { READING, READING_LEVEL, READINGS_MAX } from '../../harness/nodes/variables/reading.ts';
 import { UNREAD } from '../../harness/nodes/variables/value.ts';
+import { languageOf } from '../../languages/readers.ts';
 import type { ExpressionValue } from '../../testkit/lab-test/excerpt.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { Expr } from '../source/syntax.ts';
 import { decidingOperands, leavesOf } from './deciding-operands.ts';
-import { languageOf } from './languages.ts';
 import type { AddedPrint, Probe } from './probe-plan.ts';
 
 /** One time that a node has come to an added print. */
@@ -52,7 +52,7 @@ export function describePass(pass: Pass): { holds?: boolean; values: string[] } 
   if (isTooMany)
     return { values: [`runs more than ${READINGS_MAX.perMs} times in this millisecond; the rest is left out`] };
   if (print.expressions.length > 0) {
-    const { fails } = languageOf(print.file);
+    const { fails } = languageOf(print.file).probes;
     const values = [...readings].flatMap(([probe, { kind, text }]) => {
       if (probe.kind !== 'value') return [];
       return kind === READING.value

@@ -3,13 +3,14 @@ import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { shownLine } from '../../base/shown-text.ts';
+import { languageOf } from '../../languages/readers.ts';
 import type { ProbedFile } from '../../runner/submission/probed-file.ts';
 import { parse, withTree } from '../source/parse.ts';
 import { Program } from '../source/program.ts';
+import type { Wrapping } from '../source/source-language.ts';
 import { type Expr, inputsOf, partsOf, type Stmt } from '../source/syntax.ts';
 import { childrenOf } from '../source/tree-reader.ts';
 import { leavesOf } from './deciding-operands.ts';
-import { languageOf, type Wrapping } from './languages.ts';
 import { type VariableRead, variablesRead } from './variables-read.ts';
 
 /** A print that a replay has, and the student's file has not. */
@@ -32,8 +33,8 @@ export function parsePrint(text: string): AddedPrint {
     throw badPrint(`--print expects FILE:LINE and expressions on one line, but got '${shownLine(text)}'`, EXAMPLE);
   if (list.length > CHARS_MAX)
     throw badPrint(`a print has ${list.length} characters, but at most ${CHARS_MAX} are allowed`, 'make two prints');
-  const { name, asArguments } = languageOf(file);
-  const source = asArguments(list);
+  const { name, probes } = languageOf(file);
+  const source = probes.asArguments(list);
   const expressions = withTree(file, source, (root) => {
     const call = root.descendantForIndex(source.indexOf('('), source.indexOf('(') + 1)?.parent;
     if (root.hasError || call?.text !== `(${list})`) return undefined;
@@ -77,7 +78,7 @@ export class ProbePlan {
       const source = known(sources.get(file), `text of ${file}`);
       const program = new Program(new Map([[file, source]]));
       const wrapped = withTree(file, source, (root) => own.flatMap((print) => this.#place(print, program, root)));
-      const end = { at: source.length, end: source.length, wrapping: [languageOf(file).helpers, ''] } as const;
+      const end = { at: source.length, end: source.length, wrapping: [languageOf(file).probes.helpers, ''] } as const;
       if (wrapped.length > 0) this.files.push({ source, insertions: insertionsOf([...wrapped, end]) });
     }
   }
@@ -105,7 +106,7 @@ export class ProbePlan {
   }
 
   #probesAt(print: AddedPrint, { program, stmt, anchor }: { program: Program; stmt: Stmt; anchor: Anchor }): Wrapped[] {
-    const language = languageOf(print.file);
+    const language = languageOf(print.file).probes;
     const add = (probe: Probe) => this.probes.push(probe) - 1;
     const codeOf = (reads: readonly VariableRead[], operand?: Expr) =>
       [...new Map(reads.map((read) => [`${read.text} ${read.bounds} ${read.nullTest}`, read])).values()].map((read) =>
@@ -145,15 +146,15 @@ function candidatesFor({ line, statement }: AddedPrint, program: Program): Stmt[
   ];
 }
 
-/** At the top level of a file, declarations take no print. Go has nothing else there. */
+/** At the top level of a file, declarations take no print. */
 function takesPrint({ func, parent, kind, values, assignments }: Stmt): boolean {
   if (!func.isTopLevel) return true;
   const isDeclaration = kind === 'plain' && values.length === 0 && assignments.every(({ declares }) => declares);
-  return !func.file.endsWith('.go') && (parent !== undefined || !isDeclaration);
+  return languageOf(func.file).probes.hasTopLevelCode && (parent !== undefined || !isDeclaration);
 }
 
 function namesIn({ file, expressions }: AddedPrint): string[] {
-  const [top] = parse(file, languageOf(file).asArguments(expressions.join())).funcs;
+  const [top] = parse(file, languageOf(file).probes.asArguments(expressions.join())).funcs;
   const [call] = top?.stmts.flatMap(inputsOf) ?? [];
   return call?.kind === 'call'
     ? call.args.flatMap(partsOf).flatMap(({ kind, text }) => (kind === 'name' ? text : []))
@@ -204,7 +205,7 @@ const HOLDS_STATEMENTS = /^(program|block|statement_list|statement_block|switch_
  * @returns undefined for a declaration, which does not run.
  */
 function anchorOf(root: Node, stmt: Stmt, isAfter: boolean): Anchor | undefined {
-  const { before, statement } = languageOf(stmt.func.file);
+  const { before, statement, hasBareBodies } = languageOf(stmt.func.file).probes;
   const { kind, condition, values } = stmt;
   if (condition !== undefined && kind !== 'case') return { at: condition.at, end: condition.end, wrap: before };
   let node = nodeOf(root, stmt);
@@ -221,7 +222,7 @@ function anchorOf(root: Node, stmt: Stmt, isAfter: boolean): Anchor | undefined 
   return beside(node, isAfter);
 
   function beside({ startIndex: at, endIndex: end, parent }: Node, isBehind: boolean): Anchor {
-    const isInBlock = stmt.func.file.endsWith('.go') || HOLDS_STATEMENTS.test(parent?.type ?? '');
+    const isInBlock = !hasBareBodies || HOLDS_STATEMENTS.test(parent?.type ?? '');
     const [open, close] = isInBlock ? ['', ''] : ['{', '}'];
     return {
       at,

@@ -1,4 +1,5 @@
 import { LabsError } from '../../base/errors.ts';
+import { languageOf } from '../../languages/readers.ts';
 import type { Bounds } from '../../runner/execution/work.ts';
 import type { Observed } from '../../runner/execution/worker-client.ts';
 import type { LoadedSubmission } from '../../runner/submission/loaded-submission.ts';
@@ -31,8 +32,13 @@ export interface Replay {
 export function sourcesOf({ sources, submission: { folder, texts, inputs } }: Replay): Map<string, string> {
   if (sources !== undefined) return new Map(Object.entries(sources));
   const files = new SourceFiles(folder, texts);
-  const own = inputs.flatMap((path) => (/\.(go|[cm]?[jt]s)$(?<!_test\.go)/.test(path) && files.at(path)) || []);
+  const own = inputs.flatMap((path) => (isSource(path) && files.at(path)) || []);
   return new Map(own.map(({ name, text }) => [name, text]));
+}
+
+function isSource(path: string): boolean {
+  const { sourceFile, testFile } = languageOf(path);
+  return sourceFile.test(path) && !testFile?.test(path);
 }
 
 /** Replays a run with prints that labs has chosen. Undefined if they read nothing, do not compile, or change the run. */

@@ -1,6 +1,6 @@
+import { languageOf } from '../../languages/readers.ts';
 import type { Program } from '../source/program.ts';
 import { accessOf, type Expr, isOperation, operandsOf, receiverOf, type Stmt } from '../source/syntax.ts';
-import { languageOf } from './languages.ts';
 
 /** An expression that can be evaluated once more without any effect. */
 export interface VariableRead {
@@ -15,7 +15,7 @@ export interface VariableRead {
 
 /** The variables that an expression of a statement reads, with the length of each list that it indexes. */
 export function variablesRead(program: Program, stmt: Stmt, whole: Expr): VariableRead[] {
-  const { lengthOf, nullTestOf } = languageOf(stmt.func.file);
+  const { lengthOf, nullTestOf } = languageOf(stmt.func.file).probes;
   const isReceiver = ({ text }: Expr) => text === 'this' || text === receiverOf(stmt.func)?.name;
   const isVariable = (expr: Expr) => {
     const { base } = accessOf(expr);

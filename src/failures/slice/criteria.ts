@@ -1,4 +1,5 @@
 import { power } from '../../base/portable-math.ts';
+import { languageOf } from '../../languages/readers.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { field as fieldOf } from '../record/describe-step.ts';
@@ -114,10 +115,10 @@ function ofMethod(trace: Trace, step: RecordedStep, { method, field }: Criterion
 /** The result of a method of the hand-out. */
 function ofResult(execution: Execution, method: string, field: string | undefined): Lead[] {
   const place = RESULTS[method.toLowerCase()]?.indexOf(field?.toLowerCase() ?? '') ?? -1;
-  const isGo = execution.stmt.func.file.endsWith('.go');
+  const { returnsSeveral } = languageOf(execution.stmt.func.file);
   const count = Math.max(execution.stmt.values.length, execution.stmt.func.results.length, 1);
   const all = Array.from({ length: count }, (_, at) => (count > 1 ? [`#${at}`] : []));
-  const paths = field === undefined ? all : isGo ? (place < 0 ? all : [[`#${place}`]]) : [[`.${field}`]];
+  const paths = field === undefined ? all : returnsSeveral ? (place < 0 ? all : [[`#${place}`]]) : [[`.${field}`]];
   const values = paths.flatMap((each): Lead[] => {
     const { value, path } = resultOf(execution, each);
     return value && execution.stmt.kind === 'return' ? [askValue(0.95, execution, value, path)] : [];
@@ -344,7 +345,7 @@ function sourcesOfChance(sources: Sources, step: RecordedStep): Lead[] {
     const { stmt } = execution;
     if (trace.program.does(stmt, 'chance')) return [blame(1.5, execution, 'is random')];
     const [over] = exprsOf(stmt).flatMap((expr) => (isOperation(expr, 'range', 'keys') ? operandsOf(expr) : []));
-    return over !== undefined && stmt.func.file.endsWith('.go') ? [blame(1, execution)] : [];
+    return over !== undefined && languageOf(stmt.func.file).hasRandomMapOrder ? [blame(1, execution)] : [];
   });
 }
 

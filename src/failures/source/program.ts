@@ -1,5 +1,6 @@
 import { groupBy } from '../../base/group-by.ts';
 import { remembered } from '../../base/remembered.ts';
+import { languageOf } from '../../languages/readers.ts';
 import { CHANGES_ARGUMENT, CHANGES_RECEIVER, type Effect, effectsOfFunction, OF_LOWER_LAB } from './effects.ts';
 import { isOfRaft } from './is-of-raft.ts';
 import { parse } from './parse.ts';
@@ -35,9 +36,9 @@ export interface CallSite {
 /** The hand-out's own code, which counts as a library. */
 const PERSISTER = /(^|[/\\])persister\.go$/;
 
-/** Files whose names see each other: a package of Go. In TypeScript, Raft is one, and the service on top of it another. */
+/** The same text for all files whose names see each other. */
 export function packageOf({ file }: Pick<Func, 'file'>): string {
-  return file.endsWith('.go') ? file.replace(/[^/\\]*$/, '') : String(isOfRaft({ file }));
+  return languageOf(file).packageOf(file);
 }
 
 /** The student's source: its declarations, calls and effects. Without types, a call is resolved by name and arity. */
@@ -111,14 +112,15 @@ export class Program {
 
   /** The student's functions that a call may reach. Those of its own package hide the others. */
   calleesOf({ func }: Stmt, { callee, args }: Call): Func[] {
-    const isGo = func.file.endsWith('.go');
+    const { hasExactCalls } = languageOf(func.file);
     if (callee.kind === 'function') return [callee.func];
-    const fits = (each: Func) => each !== func && (!isGo || each.params.length === args.length);
+    const fits = (each: Func) => each !== func && (!hasExactCalls || each.params.length === args.length);
     const named = lastName(callee) === '' ? [] : (this.#byName.get(lastName(callee)) ?? []).filter(fits);
     const isMethod = (each: Func) => each.receiver !== undefined && each.name !== each.receiver.type;
     const own = named.filter(
       (each) =>
-        packageOf(each) === packageOf(func) && (callee.kind === 'field' ? isMethod(each) || !isGo : !isMethod(each)),
+        packageOf(each) === packageOf(func) &&
+        (callee.kind === 'field' ? isMethod(each) || !hasExactCalls : !isMethod(each)),
     );
     return own.length > 0 ? own : named.filter((each) => packageOf(each) !== packageOf(func) && !isOfRaft(func));
   }
@@ -139,8 +141,10 @@ export class Program {
   }
 
   effectsOfCall(stmt: Stmt, call: Call): Effect[] {
-    const isGo = stmt.func.file.endsWith('.go');
-    const effects = effectsOfFunction(lastName(call.callee)).filter((effect) => !isGo || effect !== 'apply');
+    const { appliesOnChannel } = languageOf(stmt.func.file);
+    const effects = effectsOfFunction(lastName(call.callee)).filter(
+      (effect) => !appliesOnChannel || effect !== 'apply',
+    );
     const callees = this.calleesOf(stmt, call);
     // A conversion is written like a call.
     if (call.callee.text === 'int') return [];
@@ -184,7 +188,7 @@ export class Program {
       target === undefined ? [] : [{ target, value: call, part: [], declares: false, ...more }];
     const effects = this.effectsOfCall(stmt, call);
     if (effects.includes('send'))
-      return stmt.func.file.endsWith('.go')
+      return languageOf(stmt.func.file).fillsReply
         ? [...write(args.at(-2), { rpc: 'request' }), ...write(args.at(-1), { rpc: 'reply' })]
         : [];
     if (effects.length === 0 && this.calleesOf(stmt, call).length > 0 && accessOf(callee).path.length <= 1) return [];

@@ -3,7 +3,7 @@ import { brokenInstallation, machineTrouble } from '../../base/machine-trouble.t
 import { packagePath } from '../../base/package-path.ts';
 
 /**
- * The prelude as one script, made by `npm run build` from `prelude/`.
+ * The prelude as one script, made by `npm run build` from `src/languages/typescript/prelude`.
  *
  * @throws LabsError when the build has not run.
  */
@@ -11,7 +11,7 @@ export function preludeSource(): string {
   return readScript('prelude.js');
 }
 
-/** The same for `variables/typescript/instrument-bundle.ts`, with its parser. */
+/** The same for `src/languages/typescript/variables/instrument-bundle.ts`, with its parser. */
 export function instrumenterSource(): string {
   return readScript('instrumenter.js');
 }

@@ -2,8 +2,7 @@ import { accessSync, constants, cpSync, existsSync, lstatSync, readlinkSync, rmS
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { foldersAbove } from '../../base/folders-above.ts';
-import { isOutside, realPath } from '../../base/paths.ts';
-import { isInPackage } from '../../languages/typescript/build/npm-packages.ts';
+import { isInPackage, isOutside, realPath } from '../../base/paths.ts';
 import { asSettings, readSettings } from '../../runner/config/read-settings.ts';
 import { folderTree } from '../../runner/submission/folder-tree.ts';
 import { orNothing } from '../../runner/submission/or-nothing.ts';

@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { findSandbox } from '../../../src/base/sandbox/find-sandbox.ts';
-import { languageOf } from '../../../src/failures/prints/languages.ts';
 import { whyNoNativeMachine } from '../../../src/languages/go/build/go-test/machines.ts';
 import { Originals } from '../../../src/languages/go/build/go-test/originals.ts';
 import { OriginalRunner } from '../../../src/languages/go/go-test/original-runner.ts';
+import { languageOf } from '../../../src/languages/readers.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { HAS_SANDBOX } from '../../hostile/grade-hostile.ts';
 
@@ -71,7 +71,7 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX || whyNoNativeMachine())('the notes of 
 
   test('have added prints, which do not change the run by reading the clock, making a map or panicking', async () => {
     const source = readFileSync(join(council.top, 'council', 'council.go'), 'utf8');
-    const { statement, probe } = languageOf('council.go');
+    const { statement, probe } = languageOf('council.go').probes;
     const expressions = ['time.Now().IsZero()', 'map[int]string{1: "a"}', 'm.book[99]'];
     const text = expressions.map((expression, number) => statement(probe(number, expression))).join('');
     const probed = [{ source, insertions: [{ at: source.indexOf('isInformed :='), text }] }];

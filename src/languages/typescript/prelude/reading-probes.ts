@@ -14,7 +14,7 @@ import { PromiseProbes } from './promise-probes.ts';
 const DEPTH_MAX = 5;
 const VALUES_MAX = 2_000;
 
-/** The probes of a bundle, with those for promises and JSON, and the function that added prints call (`src/failures/prints/languages.ts`). */
+/** The probes of a bundle, with those for promises and JSON, and the function that added prints call (`../source/source-language.ts`). */
 export class ReadingProbes extends Probes {
   readonly promises: PromiseProbes = new PromiseProbes(() => this.latestSite);
   readonly json: JsonProbes = new JsonProbes(this, this.promises);

@@ -1,6 +1,6 @@
 package node
 
-// A build with added prints calls Probe, Show and Operand (src/failures/prints/languages.ts). Each machine has its own readings.go.
+// A build with added prints calls Probe, Show and Operand (src/languages/go/source/source-language.ts). Each machine has its own readings.go.
 
 // The kinds of a reading, and the limit, are those of src/harness/nodes/variables/reading.ts.
 const (
