@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LineBudget } from '../../../src/languages/go/wasm/variables/line-budget.ts';
+import { LineBudget } from '../../../../src/languages/go/wasm/variables/line-budget.ts';
 
 test('long steps exhaust the budget, and the first lines of each step stay free', () => {
   const budget = new LineBudget('original');

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { packagePath } from '../../../src/base/package-path.ts';
-import { World } from '../../../src/harness/world.ts';
-import { layOut } from '../../../src/labs/mapreduce/cluster.ts';
-import { findLabTree, type LabTree } from '../../../src/languages/go/build/go-target.ts';
-import { loadGo } from '../../../src/languages/go/build/load-go.ts';
-import { GoHost } from '../../../src/languages/go/wasm/go-host.ts';
-import { readBundle } from '../../../src/runner/submission/read-bundle.ts';
-import { hasGo } from '../../go/has-go.ts';
+import { packagePath } from '../../../../src/base/package-path.ts';
+import { World } from '../../../../src/harness/world.ts';
+import { layOut } from '../../../../src/labs/mapreduce/cluster.ts';
+import { findLabTree, type LabTree } from '../../../../src/languages/go/build/go-target.ts';
+import { loadGo } from '../../../../src/languages/go/build/load-go.ts';
+import { GoHost } from '../../../../src/languages/go/wasm/go-host.ts';
+import { readBundle } from '../../../../src/runner/submission/read-bundle.ts';
+import { hasGo } from '../../../go/has-go.ts';
 
 describe.skipIf(!hasGo())('processes of a MapReduce job in Go', () => {
   test('use files, RPCs and exit codes as on a Unix machine', async () => {

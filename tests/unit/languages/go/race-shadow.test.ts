@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { FLAGS, Shadow, WRITES } from '../../../src/languages/go/wasm/races/shadow.ts';
-import { checkProperty } from '../../property.ts';
+import { FLAGS, Shadow, WRITES } from '../../../../src/languages/go/wasm/races/shadow.ts';
+import { checkProperty } from '../../../property.ts';
 
 const MANY = 5_000;
 

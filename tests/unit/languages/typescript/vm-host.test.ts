@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { HarnessBug } from '../../../src/base/assert.ts';
-import { NodeError } from '../../../src/harness/nodes/sim-node.ts';
-import { loadBundle, VmHost } from '../../../src/languages/typescript/vm-host.ts';
-import { type Reply, type SmallWorld, simulate, withoutDrain } from './small-world.ts';
+import { HarnessBug } from '../../../../src/base/assert.ts';
+import { NodeError } from '../../../../src/harness/nodes/sim-node.ts';
+import { loadBundle, VmHost } from '../../../../src/languages/typescript/vm-host.ts';
+import { type Reply, type SmallWorld, simulate, withoutDrain } from '../../harness/small-world.ts';
 
 /** The error that ends a world in which the program `faulty` runs as node `b`. */
 async function fault(source: string, provoke: (small: SmallWorld) => Promise<unknown>): Promise<string> {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { rpcJson } from '../../../src/languages/typescript/prelude/rpc-json.ts';
+import { rpcJson } from '../../../../../src/languages/typescript/prelude/rpc-json.ts';
 
 function messageFor(value: unknown): string {
   try {

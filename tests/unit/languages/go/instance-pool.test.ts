@@ -1,9 +1,9 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { collectGarbage } from '../../../src/base/engine-options.ts';
-import { InstancePool } from '../../../src/languages/go/wasm/go-instance.ts';
-import { MEMORY_SIZES, SPARE_BYTES } from '../../../src/languages/go/wasm/node-memory.ts';
-import { compileModule } from '../../../src/languages/go/wasm/web-assembly.ts';
+import { collectGarbage } from '../../../../src/base/engine-options.ts';
+import { InstancePool } from '../../../../src/languages/go/wasm/go-instance.ts';
+import { MEMORY_SIZES, SPARE_BYTES } from '../../../../src/languages/go/wasm/node-memory.ts';
+import { compileModule } from '../../../../src/languages/go/wasm/web-assembly.ts';
 
 /** `(module (memory (export "mem") 1))` */
 const newPool = () =>

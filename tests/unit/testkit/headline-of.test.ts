@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { TestReports } from '../../../../src/languages/go/wasm/machine/test-reports.ts';
-import { headlineOf } from '../../../../src/testkit/lab-test/headline-of.ts';
+import { TestReports } from '../../../src/languages/go/wasm/machine/test-reports.ts';
+import { headlineOf } from '../../../src/testkit/lab-test/headline-of.ts';
 
 const MORE = '\n\t            \t';
 
