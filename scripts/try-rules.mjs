@@ -6,8 +6,8 @@
 import { statSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { LabsError } from '../src/base/errors.ts';
+import { accusationsIn } from '../src/failures/explain/accusations.ts';
 import { explainRun } from '../src/failures/explain/explain-run.ts';
-import { accusationsIn } from '../src/failures/obligations/accusations.ts';
 import { loadCode } from '../src/round/load-code.ts';
 import { makePlan } from '../src/round/plan/make-plan.ts';
 import { runsOf } from '../src/round/plan/plan.ts';

@@ -114,8 +114,10 @@ export class Contract {
   }
 }
 
+export type Weighed = Pick<Clause, 'weights' | 'inShortRuns'>;
+
 /** The weight of a clause for a student with this assignment. */
-export function weightOf(clause: Clause, assignment: Assignment, { isShortRun = false } = {}): Weight {
+export function weightOf(clause: Weighed, assignment: Assignment, { isShortRun = false } = {}): Weight {
   const weights = (isShortRun ? clause.inShortRuns : undefined) ?? clause.weights;
   return weights?.[assignment] ?? (assignment === 'instructions' ? undefined : weights?.pages) ?? 'error';
 }

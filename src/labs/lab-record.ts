@@ -1,4 +1,5 @@
 import type { Contract } from '../base/contract.ts';
+import type { Lemmas } from '../failures/obligations/lemmas.ts';
 import type { Parts } from '../sdk/scenario.ts';
 import type { LabEntry } from '../testkit/lab-test/lab-entry.ts';
 import type { LabTest } from '../testkit/lab-test/lab-test.ts';
@@ -19,6 +20,8 @@ export interface LabRecord {
   searches: readonly LabTest[];
   /** The constants of a year's tests that the instructions may quote. A file of tests keeps its own in `limits.ts`. */
   limits?: (year: number) => Readonly<Record<string, number>>;
+  /** Loads what explains its failures, which neither a worker nor a command whose tests pass needs. */
+  lemmas?: () => Promise<Lemmas>;
 }
 
 /** A part of a lab. Courses give it numbers of their own (`courses`). */

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { known } from '../../src/base/assert.ts';
+import { atomicOutput, cleanAfterStraggler, cleanOutput } from '../../src/labs/mapreduce/contract.ts';
 import { parseToken } from '../../src/runner/execution/token.ts';
 import { withCourseStatus } from '../../src/runner/verdict/course-status.ts';
 import type { PlannedRun, RunResult } from '../../src/runner/verdict/run-result.ts';
 import { judgeRun, type PlayRun, RUN_RULINGS } from '../../src/runner/verdict/run-rulings.ts';
 import { noDataRace, noUncaughtError } from '../../src/testkit/contract/all-labs.ts';
-import { atomicOutput, cleanAfterStraggler, cleanOutput } from '../../src/testkit/contract/mapreduce.ts';
 import { NO_DATA_RACE } from '../../src/testkit/lab-test/data-races.ts';
 import { naming } from '../../src/testkit/lab-test/failure.ts';
 import type { LabTest } from '../../src/testkit/lab-test/lab-test.ts';

@@ -68,7 +68,8 @@ const TOUCHES_MAX = { besideMistake: 3, otherwise: 5 };
 
 /** What is told of the thing that failed outside Raft. */
 export interface Followed {
-  isJob: boolean;
+  /** False in a lab whose nodes serve nobody. No leaders or clients' messages are then told between the key events. */
+  hasClients: boolean;
   touches: readonly Touch[];
   /** The steps from which the wrong result has come, if no key event is marked. The most important is first. */
   origins: readonly number[];
@@ -258,7 +259,8 @@ export class ExplainedEvents implements Diagnosis {
 
   /** The key events, and the steps of their trail that matter most; undefined if there is no trail to follow. */
   #alongTrail(): Set<number> | undefined {
-    if (!this.followed?.touches.length && !this.followed?.isJob) return undefined;
+    if (this.followed === undefined || (this.followed.hasClients && this.followed.touches.length === 0))
+      return undefined;
     const events = new Set([...this.keyEvents.map(({ event }) => event), ...this.followed.origins]);
     const most = TOUCHES_MAX[this.keyEvents.some(({ role }) => role === 'mistake') ? 'besideMistake' : 'otherwise'];
     const more = this.followed.touches.filter(({ event }) => !events.has(event)).slice(0, most);

@@ -5,12 +5,12 @@ import type { ClientCall, RecordedMessage, RecordedStep } from '../../testkit/la
 import type { LastMoment } from '../../testkit/lab-test/root-cause.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import { msBetween } from '../obligations/obligation.ts';
-import { raftVariables } from '../obligations/raft/raft-variables.ts';
 import { describeStep, nameOf, shorten } from '../record/describe-step.ts';
 import { SlicedRun } from '../slice/sliced-run.ts';
 import type { Line } from '../slice/suspect.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
 import type { History, HistoryRow } from '../trail/history.ts';
+import { raftVariables } from '../trail/raft-variables.ts';
 import { showRequest } from '../waits/exchange.ts';
 import { ofAnswer } from '../waits/executed-lines.ts';
 import { type LinesIn, PATIENCE_MS, type Wait } from '../waits/wait.ts';

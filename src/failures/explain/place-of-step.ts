@@ -1,6 +1,6 @@
 import type { KeyEvent } from '../obligations/obligation.ts';
-import { changeOf } from '../obligations/raft/suspicions.ts';
 import { PROVABLE } from '../obligations/rules.ts';
+import { changeOf } from '../own-code/variable.ts';
 import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
 import { guardsOf } from '../slice/control-dependences.ts';
 import type { Sources } from '../slice/sources.ts';

@@ -7,6 +7,7 @@ import {
   showValue,
   type Value,
 } from '../../harness/nodes/variables/value.ts';
+import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep, RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
 
 /** The way to a variable, such as `['.rf', '.log', '[3]']`. */
@@ -239,4 +240,9 @@ function differenceBy(change: Change, path: readonly string[], root: Variable, s
   const left = list?.parts?.size ?? 0;
   if (length - left < 2) return [{ step, path, before, after, site }];
   return [{ step, path: path.slice(0, -1), before: `${length} elements`, after: `${left}`, site }];
+}
+
+/** The last change of a variable, or of a part of it, in a step. */
+export function changeOf(run: RecordedRun, event: number, path: Path | undefined) {
+  return path && run.step(event)?.changes?.findLast(([changed]) => overlaps(changed, path));
 }

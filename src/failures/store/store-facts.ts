@@ -8,7 +8,6 @@ import { shorten, showCall } from '../record/describe-step.ts';
 import type { History, HistoryRow } from '../trail/history.ts';
 import { nearestRows } from '../trail/history-of.ts';
 import type { Trail } from '../trail/trail.ts';
-import { explainStall } from '../waits/explain-stall.ts';
 import { hangTableOf } from '../waits/hang-table.ts';
 import { timeOf, type Wait } from '../waits/wait.ts';
 import { type Execution, executionsOf } from './executions.ts';
@@ -29,7 +28,7 @@ export interface StoreFacts {
 const ROWS_MAX = 12;
 const ROW_CHARS_MAX = 300;
 
-/** @param code absent for a run that was too long to record with its statements. `waits` are then empty. */
+/** @param code absent for a run that was too long to record with its statements. */
 export function storeFactsOf(
   trail: Trail,
   code: ParsedCode | undefined,
@@ -37,7 +36,7 @@ export function storeFactsOf(
   waits: readonly Wait[],
 ): StoreFacts {
   const { run, operation, key } = trail;
-  const hang = hangTableOf(trail, code, failure, code ? waits : explainStall(run, code, failure));
+  const hang = hangTableOf(trail, code, failure, waits);
   if (hang !== undefined)
     return { trail, table: { ...tableOf(hang.title, hang.rows), showsFailure: hang.showsFailure } };
   const story = code && keyStoryOf(trail, code);

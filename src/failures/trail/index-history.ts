@@ -2,7 +2,6 @@ import { showPath, showValue } from '../../harness/nodes/variables/value.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { firstOf, type KeyEvent, type ToldFailure } from '../obligations/obligation.ts';
-import { raftVariables } from '../obligations/raft/raft-variables.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import {
   applyChange,
@@ -17,6 +16,7 @@ import {
 } from '../own-code/variable.ts';
 import { numberIn, raftCalls } from '../record/raft-calls.ts';
 import { accessOf } from '../source/syntax.ts';
+import { raftVariables } from './raft-variables.ts';
 
 const ENTRY_CHARS = 56;
 

@@ -1,7 +1,7 @@
 import { cause, type KeyEvent, msBetween, stepsOf } from '../obligations/obligation.ts';
-import { raftVariables } from '../obligations/raft/raft-variables.ts';
-import { changeOf } from '../obligations/raft/suspicions.ts';
+import { changeOf } from '../own-code/variable.ts';
 import { raftCalls } from '../record/raft-calls.ts';
+import { raftVariables } from './raft-variables.ts';
 import type { Trail } from './trail.ts';
 
 /** The longest part of a typical operation in which nothing is on its way. */

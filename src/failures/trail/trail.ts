@@ -5,11 +5,9 @@ import { key2shard as olderKey2shard } from '../../sdk/shardkv.ts';
 import { key2shard } from '../../sdk/shardkv1.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { TextId } from '../../testkit/lab-test/observed-run/run-record.ts';
-import type { Facts, KeyEvent, ToldFailure, Touch } from '../obligations/obligation.ts';
+import type { Facts, ToldFailure, Touch } from '../obligations/obligation.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { field, operationIn, showValue } from '../record/describe-step.ts';
-import { fileOperationsOf } from '../record/file-operations.ts';
-import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
 import {
   type Attempts,
   attemptsOf,
@@ -20,23 +18,18 @@ import {
   requestsOf,
   showRequest,
 } from '../record/requests.ts';
-import { attemptAt, showReply, type TaskAttempt, taskAttemptsOf } from '../record/task-attempts.ts';
 import { pathsOfKey } from '../store/find-variables.ts';
 import type { HistoryRow } from './history.ts';
 import { type Holding, holdingsOf } from './holdings.ts';
 import { type Divergence, divergencesOf, replicatedVariables } from './replicas.ts';
 
-/** The thing that failed outside Raft, and everything in the run that has touched it. It is recognized by its content. */
+/** The thing that failed in a store, and everything in the run that has touched it. It is recognized by its content. */
 export interface Trail extends Facts {
-  /** Is it a run of MapReduce? */
-  isJob: boolean;
   /** The client's operation whose result is wrong or missing. */
   operation?: Attempts | undefined;
   /** The last request of that operation that a service has answered. */
   answer?: Request | undefined;
   key?: string | undefined;
-  /** The attempt of a MapReduce task that has failed, or that has made the wrong output. */
-  attempt?: TaskAttempt | undefined;
   /** The segments by which the thing is found in lists and maps: `["k"]`, `[3]`. */
   marks: readonly string[];
   /** The RPCs about the key and about its shard, in the order of sending. */
@@ -59,27 +52,10 @@ export interface Entry {
 export const READ = /^(get|query|read)/i;
 const CONFIG_SERVER = 'config server';
 
-/** Finds the thing that failed; undefined for a failure of Raft itself, the crash of a server, and a run of Gossip Glomers. */
+/** Finds the thing that failed; undefined for a failure of Raft itself, and for the crash of a server. */
 export function trailOf(run: RecordedRun, failure: ToldFailure, code: ParsedCode | undefined): Trail | undefined {
-  // An ignored value and a data race name their own lines.
-  if (failure.cause === 'ignored-value' || failure.evidence.some(({ place }) => place !== undefined)) return undefined;
-  const names = run.record.nodes.map(({ name }) => name);
-  // Two-phase commit has a coordinator, too.
-  const isJob = names.includes('coordinator') && !names.includes('clerk 0');
-  const kinds = ['safety', 'liveness', 'performance', ...(isJob ? ['crash'] : [])];
-  if (speaksMaelstrom(run) || !kinds.includes(failure.kind)) return undefined;
-  const empty: Trail = {
-    run,
-    failure,
-    code,
-    isJob,
-    marks: [],
-    requests: [],
-    entries: [],
-    holdings: [],
-    divergences: [],
-  };
-  if (isJob) return { ...empty, attempt: failedAttempt(empty) };
+  if (!['safety', 'liveness', 'performance'].includes(failure.kind)) return undefined;
+  const empty: Trail = { run, failure, code, marks: [], requests: [], entries: [], holdings: [], divergences: [] };
   const operation = failedOperation(run, failure);
   if (operation !== undefined) return ofKey(empty, operation);
   const last = run.step(failure.evidence.at(-1)?.event);
@@ -100,22 +76,6 @@ export function storedConfiguration({ run }: Trail, until: number): Request | un
   const isStored = ({ name, to, err, replied = until }: Request) =>
     name === 'Put' && err === 'OK' && replied < until && run.name(to) === CONFIG_SERVER;
   return requestsOf(run).findLast(isStored);
-}
-
-/** The last attempt of the task that the checker names; else of one that has missed a file, was never reported, or was repeated. */
-function failedAttempt({ run, failure: { evidence, kind } }: Facts): TaskAttempt | undefined {
-  const attempts = taskAttemptsOf(run);
-  const named = attempts.find(({ steps }) => steps.some(({ event }) => event === evidence.at(-1)?.event));
-  const tasks = [...groupBy(attempts, ({ task }) => task).values()].reverse();
-  const unfinished = tasks.find((own) => own.every(({ report }) => report === undefined));
-  const [repeated = []] = tasks.sort((a, b) => b.length - a.length);
-  if (named !== undefined) return attempts.findLast(({ task }) => task === named.task);
-  const made = new Set(fileOperationsOf(run).flatMap(({ isChange, target }) => (isChange ? target : [])));
-  const deprived = attempts.findLast(({ files }) =>
-    files.some((use) => !use.isChange && use.isMissing && made.has(use.name)),
-  );
-  if (kind === 'liveness') return (repeated.length > 2 ? repeated : (unfinished ?? repeated)).at(-1);
-  return deprived ?? (unfinished ?? (repeated.length > 1 ? repeated : [])).at(-1);
 }
 
 function failedOperation(run: RecordedRun, { kind, evidence }: ToldFailure): Attempts | undefined {
@@ -189,16 +149,8 @@ function entriesOf(run: RecordedRun, key: string | undefined): Entry[] {
 /** A request that takes longer to arrive is called late. */
 const LATE_MS = 100;
 
-/** The steps of a trail that are worth telling beside its key events, the most telling first. */
-export function touchesOf(trail: Trail, keyEvents: readonly KeyEvent[]): Touch[] {
-  const touches = trail.isJob ? touchesInJob(trail, keyEvents) : touchesOfKey(trail);
-  return [...groupBy(touches, ({ event }) => event).values()].map(
-    (same) => same.find(({ text }) => text !== undefined) ?? same[0]!,
-  );
-}
-
 /** The last requests of the operation that failed, and the last moves of its shard. The history has the writes. */
-function touchesOfKey({ run, operation, answer, requests, failure }: Trail): Touch[] {
+export function touchesOfKey({ run, operation, answer, requests, failure }: Trail): Touch[] {
   const until = failure.kind === 'liveness' ? failure.event : (answer?.replied ?? failure.event);
   const isHandled = ({ err, replied }: Request) => replied !== undefined && err !== 'ErrWrongLeader';
   const moves = requests.filter(({ from, sent, replied = sent }) => !run.isClient(from) && replied <= until);
@@ -241,39 +193,4 @@ function fateOf(run: RecordedRun, request: Request): { event: number; text: stri
   const version = field(run.value(value), 'version');
   const result = `${showValue(run.value(value))}${version ? ` (version ${version})` : ''}`;
   return { event: replied, text: `replies ${result} to ${asked}${lost === undefined ? '' : '; the reply is lost'}` };
-}
-
-/** The steps that hand out and end the task of a job's key events. */
-function touchesInJob({ run, failure, attempt }: Trail, keyEvents: readonly KeyEvent[]): Touch[] {
-  const causes = keyEvents.filter(({ role, isCause }) => role === 'mistake' || isCause);
-  // The task of a worker's step says enough about it.
-  if (causes.length > 0)
-    return causes.flatMap(({ event }) => {
-      const { given, node = -1 } = attemptAt(run, event) ?? {};
-      return given?.replied === undefined
-        ? []
-        : { event: given.replied, text: `gives ${run.name(node)} ${showReply(run, given)}` };
-    });
-  if (attempt === undefined) return [];
-  const attempts = taskAttemptsOf(run).filter(({ task }) => task === attempt.task);
-  const first = attempts.at(-2) ?? attempt;
-  const endOf = ({ report, steps, node }: TaskAttempt): Touch[] => {
-    const last = known(steps.at(-1), 'step of an attempt');
-    if (report?.arrived !== undefined) return [{ event: report.arrived }];
-    if (report !== undefined) return [{ event: report.sent, text: `calls ${report.method}, and the call is lost` }];
-    const hasEnded = run.record.stops.some((stop) => stop.node === node && stop.event >= last.event);
-    return [
-      { event: last.event, text: hasEnded ? 'ends without having reported its task' : 'has not reported its task' },
-    ];
-  };
-  const givingOf = ({ given, node }: TaskAttempt): Touch => {
-    const times = attempts.length > 2 && given === attempt.given ? ` (${attempts.length} times in all)` : '';
-    return { event: given.replied ?? 0, text: `gives ${run.name(node)} ${showReply(run, given)}${times}` };
-  };
-  return [
-    givingOf(attempt),
-    ...(failure.kind === 'liveness' ? endOf(attempt) : []),
-    ...(first === attempt ? [] : endOf(first)),
-    ...(first === attempt ? [] : [givingOf(first)]),
-  ];
 }

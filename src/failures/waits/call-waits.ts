@@ -3,8 +3,8 @@ import { type Action, describeAction } from '../../testkit/lab-test/actions/acti
 import type { Evidence } from '../../testkit/lab-test/failure.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedMessage, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
-import { coordinatorOf, exitsOf } from '../obligations/mapreduce/job-steps.ts';
 import { showCall, showOperation } from '../record/describe-step.ts';
+import { exitsOf } from '../record/exits.ts';
 import { groupOf } from '../record/raft-calls.ts';
 import { type Attempts, attemptsOf, groupName, pendingOf } from '../record/requests.ts';
 import type { Criterion } from '../slice/focus.ts';
@@ -207,14 +207,6 @@ function endedWaits(run: RecordedRun): Wait[] {
     { node: step.node, text, criteria: [{ event: step.event, effect: 'return' }] },
     ...series.flatMap((each) => receiverOf(run, each)),
   ];
-}
-
-/** The coordinator of a job that is not finished. */
-export function coordinatorWaits(run: RecordedRun): Wait[] {
-  const node = coordinatorOf(run);
-  if (node < 0 || !run.statusAt(node, Number.POSITIVE_INFINITY).isUp) return [];
-  const criteria = [{ event: lastEventOf(run, node), method: 'done' }];
-  return [{ node, text: 'has not reported that the job is done', criteria }];
 }
 
 /** The statement that made a value which the test could not use: the result of a call, or else an ApplyMsg. */

@@ -5,19 +5,13 @@ import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
 import { groupName, requestsOf } from '../record/requests.ts';
 import { stateAt } from '../record/saved-state.ts';
-import {
-  callWaits,
-  coordinatorWaits,
-  ignoredValueWaits,
-  isHeard,
-  pendingCalls,
-  repeatWaits,
-  serverWaits,
-} from './call-waits.ts';
+import { callWaits, ignoredValueWaits, isHeard, pendingCalls, repeatWaits, serverWaits } from './call-waits.ts';
 import { needlessElections } from './election-waits.ts';
 import { type Group, liveGroups, reachedAt } from './live-groups.ts';
 import { raftWaits } from './raft-waits.ts';
 import { eventBeforeEnd, lastEventOf, lastFault, PATIENCE_MS, type Wait } from './wait.ts';
+
+type FindWaits = (run: RecordedRun) => Wait[];
 
 const WAITS_MAX = 3;
 const GROUPS_MAX = 3;
@@ -27,11 +21,14 @@ const END = Number.POSITIVE_INFINITY;
 /**
  * Explains what never happened in a run that hangs: who waits for what.
  * Empty for any other failure, and for one that names its own place.
+ *
+ * @param ofLabs finds the waits that only a lab knows. They come last.
  */
 export function explainStall(
   run: RecordedRun,
   code: ParsedCode | undefined,
   failure: Pick<RunFailure, 'kind' | 'stack' | 'holds' | 'cause' | 'evidence'>,
+  ofLabs: FindWaits,
 ): Wait[] {
   const { kind, cause, evidence } = failure;
   if (cause === 'repeats') return repeatWaits(run, evidence);
@@ -40,7 +37,7 @@ export function explainStall(
     evidence.some((each) => each.client === node && each.event > event);
   const isHang = kind === 'liveness' || (kind === 'safety' && pendingCalls(run).some(isAbout));
   if (!isHang || hasOwnPlace(failure) || speaksMaelstrom(run)) return [];
-  return cause === 'ignored-value' ? ignoredValueWaits(run, evidence) : waitsOf(run, code, evidence);
+  return cause === 'ignored-value' ? ignoredValueWaits(run, evidence) : waitsOf(run, code, evidence, ofLabs);
 }
 
 function asOfRaft(wait: Wait): Wait {
@@ -48,7 +45,12 @@ function asOfRaft(wait: Wait): Wait {
 }
 
 /** The waits from the outside in: the call that does not return, then whatever that call waits for. */
-function waitsOf(run: RecordedRun, code: ParsedCode | undefined, evidence: RunFailure['evidence']): Wait[] {
+function waitsOf(
+  run: RecordedRun,
+  code: ParsedCode | undefined,
+  evidence: RunFailure['evidence'],
+  ofLabs: FindWaits,
+): Wait[] {
   const pending = pendingCalls(run);
   // A test may leave a client cut off on purpose, so the one that it names comes first, and then one that is heard.
   const call =
@@ -60,7 +62,7 @@ function waitsOf(run: RecordedRun, code: ParsedCode | undefined, evidence: RunFa
   const waits =
     ofRaft.length > 0
       ? [...ofCall.slice(0, 1).map((wait) => (run.isClient(wait.node) ? { ...wait, criteria: [] } : wait)), ...ofRaft]
-      : [...ofCall, ...serverWaits(run).slice(ofCall.length > 1 ? -1 : 0), ...coordinatorWaits(run)];
+      : [...ofCall, ...serverWaits(run).slice(ofCall.length > 1 ? -1 : 0), ...ofLabs(run)];
   // A new leader leaves the entries of its predecessor uncommitted, so a needless election may be where the wait began.
   const fault = lastFault(run);
   const isFaultFree = run.record.messages.every(({ sent, lost }) => lost === undefined || sent <= fault);

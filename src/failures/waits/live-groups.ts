@@ -1,8 +1,9 @@
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
+import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { stepsOf } from '../obligations/obligation.ts';
-import { snapshotTakenIn } from '../obligations/raft/raft-variables.ts';
 import { type RaftCall, raftCalls, raftGroups } from '../record/raft-calls.ts';
 import type { Criterion } from '../slice/focus.ts';
+import { snapshotTakenIn } from '../trail/raft-variables.ts';
 import { eventBeforeEnd, lastEventOf, lastFault, PATIENCE_MS } from './wait.ts';
 
 /** No election timeout is longer. */
@@ -67,4 +68,13 @@ export function notSending(
     effect: 'send',
     missing: { since, like: [...alone].slice(-LIKE_MAX) },
   };
+}
+
+/** Is the last of a leader's calls rejected where its log begins, and none of them a snapshot? */
+export function lacksSnapshot(run: RecordedRun, calls: readonly RaftCall[]): boolean {
+  const last = calls.findLast(({ isAccepted }) => isAccepted === false);
+  if (last === undefined || last.index === 0 || calls.some(({ kind }) => kind === 'snapshot')) return false;
+  const covers = (step: RecordedStep) =>
+    ((snapshotTakenIn(run, step) ?? step.installs?.at(-1))?.index ?? 0) >= last.index;
+  return stepsOf(run, last.from, 0, last.sent).some(covers);
 }

@@ -1,12 +1,11 @@
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import { termIn } from '../../testkit/raft/messages/call.ts';
-import { lacksSnapshot } from '../obligations/progress/replication.ts';
 import { field } from '../record/describe-step.ts';
 import { entriesField, understands } from '../record/raft-calls.ts';
 import type { Criterion } from '../slice/focus.ts';
 import { electionWaits } from './election-waits.ts';
 import { describeSeries, lastEnded, reactionTo, receiverOf, seriesOf, showRequest } from './exchange.ts';
-import { type Group, liveGroups, notSending, reachedAt, TIMEOUT_MS_MAX } from './live-groups.ts';
+import { type Group, lacksSnapshot, liveGroups, notSending, reachedAt, TIMEOUT_MS_MAX } from './live-groups.ts';
 import { eventBeforeEnd, lastEventOf, PATIENCE_MS, timeOf, type Wait } from './wait.ts';
 
 const END = Number.POSITIVE_INFINITY;

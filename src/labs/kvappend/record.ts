@@ -16,4 +16,5 @@ export const kvappend: LabRecord = {
   scenarios: { kvappend: oneServerOffer(KVAPPEND_ENTRY, KvappendCluster) },
   searches: [kvappendSearch],
   limits: () => limits,
+  lemmas: async () => (await import('../../testkit/key-value/lemmas/lemmas.ts')).lemmas,
 };

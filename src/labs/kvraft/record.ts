@@ -24,4 +24,5 @@ export const kvraft: LabRecord = {
   },
   searches: KVRAFT_SEARCHES,
   limits: () => limits,
+  lemmas: async () => (await import('../../testkit/key-value/lemmas/lemmas.ts')).lemmas,
 };

@@ -1,7 +1,7 @@
-import { KVRAFT1 } from '../../testkit/contract/kvraft1.ts';
 import { serviceOffer } from '../../testkit/key-value/offers.ts';
 import type { LabRecord } from '../lab-record.ts';
 import { Kvraft1Cluster } from './cluster.ts';
+import { KVRAFT1 } from './contract.ts';
 import { KVRAFT1_ENTRY } from './entry.ts';
 import * as limits from './limits.ts';
 import { KVRAFT1_SEARCHES } from './search.ts';
@@ -24,4 +24,5 @@ export const kvraft1: LabRecord = {
   },
   searches: KVRAFT1_SEARCHES,
   limits: () => limits,
+  lemmas: async () => (await import('../../testkit/key-value/lemmas/lemmas.ts')).lemmas,
 };

@@ -19,4 +19,5 @@ export const kvsrv: LabRecord = {
   scenarios: { kvsrv: oneServerOffer(KVSRV_ENTRY, KvsrvCluster) },
   searches: [kvsrvSearch],
   limits: () => ({ ...limits, CLERKS, KEPT_ENTRIES: CLERKS * KEPT_PER_CLERK }),
+  lemmas: async () => (await import('./lemmas/lemmas.ts')).lemmas,
 };

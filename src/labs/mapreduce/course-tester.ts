@@ -1,16 +1,10 @@
 import { known } from '../../base/assert.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import {
-  cleanOutput,
-  exitWhenFinished,
-  jobCompletion,
-  processesExit,
-  sequentialEquivalence,
-} from '../../testkit/contract/mapreduce.ts';
 import type { Sought } from '../../testkit/lab-test/observations/job-output.ts';
 import { TESTERS_FILES } from '../../testkit/lab-test/observations/output-files.ts';
 import { endsWithin } from '../../testkit/lab-test/within.ts';
 import { JOB_MS, type MapReduceCluster } from './cluster.ts';
+import { cleanOutput, exitWhenFinished, jobCompletion, processesExit, sequentialEquivalence } from './contract.ts';
 import { errorExit } from './process-log.ts';
 
 /** The script's limit for a program in the handouts of 2024 and 2025. */

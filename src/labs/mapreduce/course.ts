@@ -1,3 +1,5 @@
+import { known, scenario, TestList } from '../../testkit/verbs.ts';
+import type { MapReduceCluster } from './cluster.ts';
 import {
   cleanOutput,
   exitWhenFinished,
@@ -7,9 +9,7 @@ import {
   reExecution,
   runOnce,
   sequentialEquivalence,
-} from '../../testkit/contract/mapreduce.ts';
-import { known, scenario, TestList } from '../../testkit/verbs.ts';
-import type { MapReduceCluster } from './cluster.ts';
+} from './contract.ts';
 import { MAPREDUCE, MAPREDUCE_COURSE } from './lab.ts';
 import { expectParallelMaps, expectParallelReduces, expectTwoMappers } from './parallelism.ts';
 import { seenTask } from './task-log.ts';

@@ -1,12 +1,12 @@
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import type { ApplicationName } from '../../sdk/programs/applications.ts';
-import { parallelMaps, sequentialEquivalence } from '../../testkit/contract/mapreduce.ts';
 import type { Lab } from '../../testkit/lab-test/define-test.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import type { PreparedTest } from '../../testkit/lab-test/lab-test.ts';
 import { type Least, type Minimum, minimumsOf, requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
 import { JOB_MS, type JobOptions, MapReduceCluster } from './cluster.ts';
+import { parallelMaps, sequentialEquivalence } from './contract.ts';
 import { CourseTester } from './course-tester.ts';
 import { MAPREDUCE_ENTRY } from './entry.ts';
 

@@ -3,7 +3,6 @@ import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
 import { parseFileOperation, type SharedFolder } from '../../harness/storage/file-operation.ts';
 import type { World } from '../../harness/world.ts';
-import { oneReducePerKey, stableOutput } from '../../testkit/contract/mapreduce.ts';
 import { evidence, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import type { FileChange } from '../../testkit/lab-test/observations/job-output.ts';
 import type { Difference, Moment } from '../../testkit/lab-test/observations/job-state.ts';
@@ -14,6 +13,7 @@ import {
   sortedLinesOf,
 } from '../../testkit/lab-test/observations/output-files.ts';
 import { cut } from '../../testkit/lab-test/observations/queries.ts';
+import { oneReducePerKey, stableOutput } from './contract.ts';
 import type { OutputChanges } from './output-changes.ts';
 import type { TaskLog } from './task-log.ts';
 

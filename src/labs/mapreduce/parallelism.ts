@@ -1,6 +1,6 @@
 import type { TaskKind } from '../../sdk/programs/worker.ts';
-import { parallelMaps, parallelReduces } from '../../testkit/contract/mapreduce.ts';
 import type { MapReduceCluster } from './cluster.ts';
+import { parallelMaps, parallelReduces } from './contract.ts';
 import type { TaskCall } from './task-log.ts';
 
 /**

@@ -1,6 +1,6 @@
-import { MAPREDUCE } from '../../testkit/contract/mapreduce.ts';
 import type { LabRecord } from '../lab-record.ts';
 import { EXIT_MS, JOB_MS } from './cluster.ts';
+import { MAPREDUCE } from './contract.ts';
 import { tests as course } from './course.ts';
 import { jobLimitMs } from './course-tester.ts';
 import { MAPREDUCE_ENTRY } from './entry.ts';
@@ -18,4 +18,5 @@ export const mapreduce: LabRecord = {
   scenarios: { mapreduce: MAPREDUCE_OFFER },
   searches: [MAPREDUCE_SEARCH],
   limits: (year) => ({ ...limits, TASK_TIMEOUT_MS, EXIT_MS, JOB_MS, FAULTLESS_JOB_MS: jobLimitMs(year) }),
+  lemmas: async () => (await import('./lemmas/lemmas.ts')).lemmas,
 };

@@ -1,8 +1,8 @@
 // For tests that stall a worker until another one has redone its task.
 
-import { reExecution } from '../../testkit/contract/mapreduce.ts';
 import { isOfLiveness } from '../../testkit/lab-test/hangs.ts';
 import type { MapReduceCluster } from './cluster.ts';
+import { reExecution } from './contract.ts';
 import { REASSIGNED_MS } from './limits.ts';
 import { seenTask, type TaskCall } from './task-log.ts';
 

@@ -5,11 +5,11 @@ import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
 import type { World } from '../../harness/world.ts';
 import type { TaskKind } from '../../sdk/programs/worker.ts';
-import { reduceAfterMaps, runOnce } from '../../testkit/contract/mapreduce.ts';
 import { beyondCourse, type CheckKind, goingOn } from '../../testkit/lab-test/checks.ts';
 import { type Evidence, evidence, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import type { Task } from '../../testkit/lab-test/observations/job-state.ts';
 import { cut } from '../../testkit/lab-test/observations/queries.ts';
+import { reduceAfterMaps, runOnce } from './contract.ts';
 import { REASSIGNED_MS } from './limits.ts';
 
 /** The lab's time for a task. The coordinator reassigns it after that. */

@@ -33,4 +33,5 @@ export const raft: LabRecord = {
   },
   searches: Object.values(RAFT_SEARCHES),
   limits: () => ({ ...limits, ELECTION_MS }),
+  lemmas: async () => (await import('../../testkit/raft/lemmas/lemmas.ts')).lemmas,
 };

@@ -16,4 +16,5 @@ export const rsm: LabRecord = {
   tests: [course, extra, snapshotsCourse, snapshotsExtra],
   searches: [rsmSearch],
   limits: () => ({ ...limits, PROGRESS_MS }),
+  lemmas: async () => (await import('./lemmas/lemmas.ts')).lemmas,
 };

@@ -13,4 +13,5 @@ export const shardctrler: LabRecord = {
   tests: [course, extra],
   searches: [shardctrlerSearch],
   limits: () => ({ SHARDS }),
+  lemmas: async () => (await import('./lemmas/lemmas.ts')).lemmas,
 };

@@ -16,4 +16,5 @@ export const shardkv: LabRecord = {
   scenarios: { shardkv: SHARDKV_OFFER },
   searches: [SHARDKV_SEARCH],
   limits: () => limits,
+  lemmas: async () => (await import('../../testkit/key-value/lemmas/lemmas.ts')).lemmas,
 };

@@ -1,10 +1,10 @@
-import { controllerFailure, groupShutdown } from '../../testkit/contract/shardkv1.ts';
 import { readWithoutMinorities } from '../../testkit/key-value/read-without-minorities.ts';
 import { withFurtherChecks } from '../../testkit/lab-test/checks.ts';
 import type { Lab, Scenario } from '../../testkit/lab-test/define-test.ts';
 import type { FinalPhase } from '../../testkit/lab-test/final-phase.ts';
 import { type Least, minimumsOf, requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
 import { Shardkv1Cluster } from './cluster.ts';
+import { controllerFailure, groupShutdown } from './contract.ts';
 import type { Controller } from './controller.ts';
 import { SHARDKV1_ENTRY } from './entry.ts';
 

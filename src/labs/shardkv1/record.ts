@@ -1,9 +1,9 @@
 import { SHARDS } from '../../sdk/shardkv1.ts';
-import { SHARDKV1 } from '../../testkit/contract/shardkv1.ts';
 import type { LabRecord } from '../lab-record.ts';
 import { CHANGE_MS } from './cluster.ts';
 import { tests as concurrentCourse } from './concurrent/course.ts';
 import { tests as concurrentExtra } from './concurrent/extra.ts';
+import { SHARDKV1 } from './contract.ts';
 import { SHARDKV1_ENTRY } from './entry.ts';
 import { tests as groupsCourse } from './groups/course.ts';
 import { tests as groupsExtra } from './groups/extra.ts';
@@ -24,4 +24,5 @@ export const shardkv1: LabRecord = {
   scenarios: { 'shardkv1/groups': SHARDKV1_OFFER },
   searches: SHARDKV1_SEARCHES,
   limits: () => ({ ...limits, SHARDS, CHANGE_MS }),
+  lemmas: async () => (await import('../../testkit/key-value/lemmas/lemmas.ts')).lemmas,
 };

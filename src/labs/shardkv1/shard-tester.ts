@@ -1,7 +1,6 @@
 import { known } from '../../base/assert.ts';
 import { key2shard, type ShardConfig } from '../../sdk/shardkv1.ts';
 import { shardsAreSpread } from '../../testkit/contract/sharding.ts';
-import { changesEnd, configChanges } from '../../testkit/contract/shardkv1.ts';
 import { failGet, type VersionedClerk } from '../../testkit/key-value/versioned/versioned-clerk.ts';
 import { background } from '../../testkit/lab-test/background.ts';
 import { asFurtherCheck, beyondCourse } from '../../testkit/lab-test/checks.ts';
@@ -9,6 +8,7 @@ import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { within } from '../../testkit/lab-test/within.ts';
 import { awaitAnswer } from '../../testkit/servers/await-answer.ts';
 import { type KnownValues, type Shardkv1Cluster, spreadValues } from './cluster.ts';
+import { changesEnd, configChanges } from './contract.ts';
 import { type Controller, FIRST_GID, wrongConfig } from './controller.ts';
 
 const BETWEEN_CHANGES_MS = 200;

@@ -1,4 +1,4 @@
-import { type Clause, Contract } from '../../base/contract.ts';
+import { type Clause, Contract, type Weights } from '../../base/contract.ts';
 import { ALL_LABS } from './all-labs.ts';
 
 export const NETWORK: Contract = new Contract('network', 'The network', [ALL_LABS]);
@@ -11,3 +11,6 @@ export const unreliableNetwork: Clause = NETWORK.fault('unreliable', {
     'Tests also delay, reorder and duplicate messages, and cut links in one or both directions.',
   ],
 });
+
+/** The weights of an unreliable network in a lab whose processes the course runs on one machine. */
+export const ON_ONE_MACHINE: Weights = { pages: 'warning' };

@@ -35,3 +35,7 @@ export const shardDeletion: Rule = SHARDING.rule('shards-are-deleted', {
   page: 'sharding lab, challenge 1',
   hint: 'the old owner keeps a shard’s keys after the new owner has them; the deletion does not go through the log, so followers and snapshots keep them',
 });
+
+/** The usual causes of a change of configuration that no controller finishes. */
+export const UNFINISHED_CHANGE =
+  'the next configuration is not stored before the first shard moves; initController() does not complete a stored one; a group rejects a step that the new controller repeats';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { known } from '../../../src/base/assert.ts';
 import { firstBroken } from '../../../src/failures/obligations/obligation.ts';
-import { STATE } from '../../../src/failures/obligations/raft/state.ts';
 import { durability } from '../../../src/testkit/raft/contract.ts';
+import { STATE } from '../../../src/testkit/raft/lemmas/safety/state.ts';
 import { explained } from '../../scenario/search/explained.ts';
 
 /** The mistake in a test's explanation, for the reference with one change: its rule, its words, and the thing to look at. */

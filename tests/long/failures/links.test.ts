@@ -1,9 +1,9 @@
 // A step is marked as the mistake only if something links it to the failure.
 import { describe, expect, test } from 'vitest';
+import { accusationsIn } from '../../../src/failures/explain/accusations.ts';
 import { rootCauseOf } from '../../../src/failures/explain/root-cause-of.ts';
-import { accusationsIn } from '../../../src/failures/obligations/accusations.ts';
 import { SourceFiles } from '../../../src/failures/own-code/source-files.ts';
-import { taskAttemptsOf } from '../../../src/failures/record/task-attempts.ts';
+import { taskAttemptsOf } from '../../../src/labs/mapreduce/lemmas/task-attempts.ts';
 import { type Changes, changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { inFile } from '../../scenario/search/buggy.ts';

@@ -1,9 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
-import { brokenOnTrail } from '../../../src/failures/obligations/proofs.ts';
+import { inquiryInto } from '../../../src/failures/explain/lab-lemmas.ts';
 import { attemptsOf } from '../../../src/failures/record/requests.ts';
-import { taskAttemptsOf } from '../../../src/failures/record/task-attempts.ts';
-import { trailOf } from '../../../src/failures/trail/trail.ts';
+import { taskAttemptsOf } from '../../../src/labs/mapreduce/lemmas/task-attempts.ts';
 import type { Evidence } from '../../../src/testkit/lab-test/failure.ts';
 import type { RecordedRun } from '../../../src/testkit/lab-test/observed-run/recorded-run.ts';
 import { labs } from '../../cli/in-process.ts';
@@ -151,8 +150,8 @@ test.each(['mapreduce/crash-in-write', 'kvraft/snapshots/search', 'shardkv1/grou
     const all = accusations(explanation.run);
     expect(all).not.toHaveLength(0);
     for (const evidence of all) {
-      const trail = trailOf(explanation.run, { ...WRONG, evidence }, code);
-      expect(trail && (brokenOnTrail(trail) ?? 'nothing')).toBe('nothing');
+      const inquiry = inquiryInto({ run: explanation.run, failure: { ...WRONG, evidence }, code });
+      expect(inquiry && (inquiry.broken() ?? 'nothing')).toBe('nothing');
     }
   },
 );

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { reExecution, sequentialEquivalence } from '../../../src/testkit/contract/mapreduce.ts';
+import { reExecution, sequentialEquivalence } from '../../../src/labs/mapreduce/contract.ts';
 import { byCoursePages } from '../../by-course-pages.ts';
 import { runLab } from '../../unit/labs/mapreduce/small-submission.ts';
 import { playExample } from '../testkit/observations/example.ts';

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { beforeAll, describe, expect } from 'vitest';
 import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
-import { accusationsIn } from '../../../src/failures/obligations/accusations.ts';
+import { accusationsIn } from '../../../src/failures/explain/accusations.ts';
 import { ParsedCode } from '../../../src/failures/own-code/parsed-code.ts';
 import { SlicedRun } from '../../../src/failures/slice/sliced-run.ts';
 import { MARK } from '../../../src/harness/nodes/variables/line-log.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { brokenInRaft } from '../../../src/failures/obligations/proofs.ts';
+import { brokenInRaft } from '../../../src/testkit/raft/lemmas/proofs.ts';
 import { BROKEN_RULES, mistakeOf, recordedRun } from '../../scenario/search/broken-rules.ts';
 
 test.each(Object.entries(BROKEN_RULES).flatMap(([rule, ids]) => ids.map((id) => [id, rule] as const)))(

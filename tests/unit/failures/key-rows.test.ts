@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { proofOf } from '../../../src/failures/explain/key-events.ts';
 import { wordsOf } from '../../../src/failures/explain/key-rows.ts';
-import { proofOf } from '../../../src/failures/obligations/key-events.ts';
 import { describeFaults } from '../../../src/failures/waits/hang-table.ts';
 import { RecordedRun } from '../../../src/testkit/lab-test/observed-run/recorded-run.ts';
 

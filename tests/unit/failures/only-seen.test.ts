@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { lastMomentsOf } from '../../../src/failures/explain/last-moments.ts';
-import { entriesProgress } from '../../../src/failures/obligations/progress/replication.ts';
-import { snapshotTakenIn } from '../../../src/failures/obligations/raft/raft-variables.ts';
-import { violationsIn } from '../../../src/failures/obligations/raft/violations.ts';
+import { snapshotTakenIn } from '../../../src/failures/trail/raft-variables.ts';
 import { needlessElections } from '../../../src/failures/waits/election-waits.ts';
 import { reachedAt } from '../../../src/failures/waits/live-groups.ts';
 import { learnRoles } from '../../../src/languages/go/noted-run/learn-roles.ts';
 import { RecordedRun } from '../../../src/testkit/lab-test/observed-run/recorded-run.ts';
+import { entriesProgress } from '../../../src/testkit/raft/lemmas/progress/replication.ts';
+import { violationsIn } from '../../../src/testkit/raft/lemmas/safety/violations.ts';
 
 const SERVERS = ['server 0', 'server 1', 'server 2'];
 

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { failureOfOriginal } from '../../../src/failures/explain/explain-run.ts';
-import { misplacedEntries } from '../../../src/failures/obligations/raft/entry-indices.ts';
 import { divergencesOf } from '../../../src/failures/trail/replicas.ts';
 import { seriesOf } from '../../../src/failures/waits/exchange.ts';
 import { RecordedRun } from '../../../src/testkit/lab-test/observed-run/recorded-run.ts';
 import { TEST_PASSES } from '../../../src/testkit/lab-test/test-run.ts';
+import { misplacedEntries } from '../../../src/testkit/raft/lemmas/safety/entry-indices.ts';
 
 const CLERK = 3;
 const leads = (node: number, term = 1) => ({ node, role: { term, isLeader: true } });

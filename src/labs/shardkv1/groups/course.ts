@@ -1,10 +1,10 @@
 import { key2shard, type ShardConfig } from '../../../sdk/shardkv1.ts';
 import { durableWrites, linearizability } from '../../../testkit/contract/services.ts';
 import { shardDeletion, shardsAreSpread, unaffectedShards } from '../../../testkit/contract/sharding.ts';
-import { configChanges } from '../../../testkit/contract/shardkv1.ts';
 import { endsWithin, outlineOf, scenario, type TestDefinition, TestList, within } from '../../../testkit/verbs.ts';
 import { joinAndLeave, KEY, raceOnOneKey, workOnAllShards } from '../clients.ts';
 import { KEYS, type KnownValues, type Shardkv1Cluster } from '../cluster.ts';
+import { configChanges } from '../contract.ts';
 import { type Controller, FIRST_GID, firstConfig, nextConfig, wrongConfig } from '../controller.ts';
 import { SHARDKV1, SHARDKV1_COURSE, type Shardkv1Scenario } from '../lab.ts';
 import { GETS_MIN, GETS_MS, PROGRESS_GETS_MS, SLACK_BYTES } from '../limits.ts';

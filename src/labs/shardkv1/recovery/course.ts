@@ -1,6 +1,6 @@
-import { changesEnd, changeWaitsForGroups, controllerFailure } from '../../../testkit/contract/shardkv1.ts';
 import { background, endsWithin, scenario, situation, TestList } from '../../../testkit/verbs.ts';
 import { KEYS, type Shardkv1Cluster } from '../cluster.ts';
+import { changesEnd, changeWaitsForGroups, controllerFailure } from '../contract.ts';
 import type { Controller } from '../controller.ts';
 import { SHARDKV1, SHARDKV1_COURSE } from '../lab.ts';
 import { RESUME_MS } from '../limits.ts';

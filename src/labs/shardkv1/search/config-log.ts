@@ -1,12 +1,12 @@
 import { known } from '../../../base/assert.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { ShardConfig } from '../../../sdk/shardkv1.ts';
-import { configChanges, oneConfigPerNumber } from '../../../testkit/contract/shardkv1.ts';
 import { evidence, type FailureDetails } from '../../../testkit/lab-test/failure.ts';
 import { outlineOf } from '../../../testkit/lab-test/observations/config-values.ts';
 import type { Observation } from '../../../testkit/lab-test/observations/observation.ts';
 import type { ServerGroup } from '../../../testkit/servers/server-group.ts';
 import type { Shardkv1Cluster } from '../cluster.ts';
+import { configChanges, oneConfigPerNumber } from '../contract.ts';
 import { type Controller, FIRST_GID, firstConfig, wrongConfig } from '../controller.ts';
 
 /**

@@ -1,7 +1,7 @@
 // What a shard controller answers to queries.
 
 import type { Config } from '../../../sdk/shardctrler.ts';
-import { changesEnd } from '../../contract/shardkv1.ts';
+import { UNFINISHED_CHANGE } from '../../contract/sharding.ts';
 import type { RecordedRun } from '../observed-run/recorded-run.ts';
 import {
   answersOf,
@@ -89,7 +89,7 @@ export const CONFIGURATIONS = {
         message: `${fault}${after ? ` after ${showChange(after)}` : ''}${down ? ` while ${down} is down` : ''}`,
         expected: demands.map(showConfig).join(', or '),
         actual: showConfig(config),
-        hint: after?.op === 'initController' ? changesEnd.hint : undefined,
+        hint: after?.op === 'initController' ? UNFINISHED_CHANGE : undefined,
       };
     },
     holdsIn: ({ config: seen, asked, after, demands, down }, run) =>

@@ -15,7 +15,7 @@ const VALUE_CHARS = 16;
 
 /** The picture on a key event's card. If the trail is that of a service, Raft has kept its rules, and its state would only distract. */
 export function CardFigure({ page, step, keyEvent }: { page: PageState; step: RecordedStep; keyEvent: KeyEvent }) {
-  if (page.explanation.followed?.isJob !== false) return <RaftFigure page={page} step={step} named={keyEvent.index} />;
+  if (!page.explanation.followed?.hasClients) return <RaftFigure page={page} step={step} named={keyEvent.index} />;
   return page.code === undefined ? null : <ServiceFigure code={page.code} step={step} />;
 }
 

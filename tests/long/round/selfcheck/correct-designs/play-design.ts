@@ -1,6 +1,6 @@
 import { known } from '../../../../../src/base/assert.ts';
+import { accusationsIn } from '../../../../../src/failures/explain/accusations.ts';
 import { explainRun, type Sources } from '../../../../../src/failures/explain/explain-run.ts';
-import { accusationsIn } from '../../../../../src/failures/obligations/accusations.ts';
 import { makeDocument, type ReportDocument } from '../../../../../src/report/document.ts';
 import { findRun } from '../../../../../src/round/find-run.ts';
 import { loadCode } from '../../../../../src/round/load-code.ts';

@@ -1,0 +1,5 @@
+import type { Lemmas } from '../../../failures/obligations/lemmas.ts';
+import { holderHasTakenLock, noticesOwnPut } from './lock.ts';
+import { admitsMaybe } from './maybe.ts';
+
+export const lemmas: Lemmas = { store: { results: [admitsMaybe, holderHasTakenLock], answers: [noticesOwnPut] } };

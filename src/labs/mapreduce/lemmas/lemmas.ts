@@ -1,0 +1,73 @@
+import { type Inquiry, type Lemmas, type Trial, tryProofs } from '../../../failures/obligations/lemmas.ts';
+import { type Facts, firstBroken, type KeyEvent, type Proof } from '../../../failures/obligations/obligation.ts';
+import { fileOperationsOf } from '../../../failures/record/file-operations.ts';
+import {
+  atomicOutput,
+  cleanOutput,
+  exitWhenFinished,
+  jobCompletion,
+  oneReducePerKey,
+  reExecution,
+  sequentialEquivalence,
+  stableOutput,
+} from '../contract.ts';
+import { callsKnownMethods } from './calls.ts';
+import { type FailedJob, failedJobOf, touchesInJob } from './failed-job.ts';
+import { filesStayIntact, onlyOutputLooksLikeOutput, outputAppearsWhole } from './files.ts';
+import { historyOfJob } from './history.ts';
+import { coordinatorWaits } from './job-steps.ts';
+import { reducesKeyOnce } from './keys.ts';
+import { endsWhenDone, runsGivenTask } from './order.ts';
+
+/** The tasks that the workers run decide what their files hold, and the files decide what a reduce task writes. */
+const INPUT: Proof<FailedJob> = [runsGivenTask, filesStayIntact];
+const OUTPUT: Proof<FailedJob> = [...INPUT, reducesKeyOnce, endsWhenDone];
+const COMPLETION: Proof<FailedJob> = [...INPUT, endsWhenDone];
+/** By the name of a property. */
+const PROOFS: Readonly<Record<string, Proof<FailedJob>>> = {
+  [sequentialEquivalence.name]: OUTPUT,
+  [oneReducePerKey.name]: [onlyOutputLooksLikeOutput, runsGivenTask, reducesKeyOnce, filesStayIntact],
+  [atomicOutput.name]: [outputAppearsWhole],
+  [cleanOutput.name]: [onlyOutputLooksLikeOutput],
+  [stableOutput.name]: [filesStayIntact, outputAppearsWhole, ...OUTPUT],
+  [exitWhenFinished.name]: [endsWhenDone],
+  [jobCompletion.name]: COMPLETION,
+  [reExecution.name]: COMPLETION,
+};
+
+export const lemmas: Lemmas = { inquire, waitsIn: coordinatorWaits };
+
+function inquire(facts: Facts): Inquiry | undefined {
+  const job = failedJobOf(facts);
+  if (job === undefined) return undefined;
+  return {
+    broken: () => brokenIn(job),
+    // The checker names the tasks that were involved, and does not know that they were right.
+    isToldBesideMistake: ({ role }) => role !== 'before',
+    isOwnFault: ({ event }) => fileOperationsOf(job.run).some((each) => each.event === event),
+    touchesOf: (keyEvents) => touchesInJob(job, keyEvents),
+    historyOf: (code, keyEvents) => historyOfJob({ ...job, code, keyEvents }),
+    tryAll: () => tryAll(job),
+  };
+}
+
+function brokenIn(job: FailedJob): readonly KeyEvent[] | undefined {
+  const { property, stack } = job.failure;
+  // A process that crashes or gives up may have been handed the wrong task or files.
+  return firstBroken([callsKnownMethods, ...(stack ? INPUT : []), ...(PROOFS[property] ?? [])], job);
+}
+
+/** The first and the last key are each taken for the one whose output is wrong. */
+function tryAll(job: FailedJob): Trial[] {
+  const { run, failure } = job;
+  const keys = run.record.steps.flatMap(({ observes = [] }) =>
+    observes.filter(({ topic }) => topic === 'reduce-begin'),
+  );
+  const ofKeys = [...keys.slice(0, 1), ...keys.slice(-1)].map(({ value }) => ({
+    ...failure,
+    subject: String(run.value(value)),
+  }));
+  return [failure, ...ofKeys].flatMap((each) =>
+    tryProofs({ ...PROOFS, calls: [callsKnownMethods] }, { ...job, failure: each }),
+  );
+}

@@ -1,0 +1,47 @@
+import { firstOf, mistake, type Obligation, seen } from '../../../failures/obligations/obligation.ts';
+import { field } from '../../../failures/record/describe-step.ts';
+import { idsIn, showIds, showIdsIn } from '../../../failures/record/request-ids.ts';
+import { type Attempts, attemptsOf, type Request } from '../../../failures/record/requests.ts';
+import { READ, type Trail } from '../../../failures/trail/trail.ts';
+import { exactlyOnce } from '../../contract/services.ts';
+import type { Action } from '../../lab-test/actions/action.ts';
+import type { RecordedRun } from '../../lab-test/observed-run/recorded-run.ts';
+
+/** A clerk repeats a write with the numbers by which servers tell it from the clerk’s next one. */
+export const retryKeepsNumber: Obligation<Trail> = ({ run, failure, key, answer }) => {
+  if (failure.property !== exactlyOnce.name) return undefined;
+  const result = String(field(run.value(answer?.value), 'value'));
+  const isTwice = ({ written }: Request) => key === undefined || result.split(String(written)).length > 2;
+  const operations = writesOf(run);
+  return firstOf(operations, ({ node, call, method, requests }) => {
+    const own = requests.filter((each) => !each.isCopy && each.key === key && !READ.test(each.name));
+    const [first, ...later] = own.filter(({ arrived }) => arrived !== undefined);
+    const other = operations.findLast((each) => each.node === node && each.call !== call)?.requests;
+    if (first === undefined || !isTwice(first)) return undefined;
+    const ids = idsIn(run.value(first.args));
+    const unlike = (request: Request | undefined) =>
+      idsIn(run.value(request?.args)).filter((id) => !ids.some((each) => showIds([each]) === showIds([id])));
+    const numbers = unlike(other?.findLast(({ name }) => !READ.test(name))).map(({ name }) => name);
+    const isRenumbered = (retry: Request) => {
+      const changed = unlike(retry).map(({ name }) => name);
+      return changed.length > 0 && numbers.every((name) => changed.includes(name));
+    };
+    const retry = later.find(isRenumbered);
+    const [id] = unlike(retry);
+    if (retry === undefined || id === undefined) return undefined;
+    const what: Action = {
+      kind: 'renumbers-retry',
+      method,
+      id: showIds([id]),
+      before: ids.find(({ name }) => name === id.name)?.value,
+    };
+    return [
+      seen(run, first.sent, { kind: 'sends-numbered', method, ids: showIdsIn(run.value(first.args)) }),
+      { ...mistake(run, retry.sent, what, 'services.exactly-once/same-number'), field: id.name },
+    ];
+  });
+};
+
+function writesOf(run: RecordedRun): Attempts[] {
+  return attemptsOf(run).filter(({ method }) => !READ.test(method));
+}
