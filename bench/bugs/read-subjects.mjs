@@ -3,7 +3,7 @@ import { basename, join } from 'node:path';
 import * as z from 'zod';
 import { LabsError } from '../../src/base/errors.ts';
 import { findSubmission } from '../../src/languages/find-submission.ts';
-import { loadConfig } from '../../src/runner/config/load-config.ts';
+import { openConfig } from '../../src/round/plan/open-config.ts';
 import { testsCalled } from '../../src/runner/config/names.ts';
 import { ownFiles } from './own-files.mjs';
 
@@ -105,7 +105,7 @@ export function workspaceOf(folder) {
   if (submission?.courseId === undefined)
     throw new LabsError('bad-subject', `'${basename(folder)}' is no handout in Go`);
   // The config of the working directory may be of another year, in which the parts' numbers mean other labs.
-  const config = loadConfig(folder, { courseOf: () => submission.courseId });
+  const config = openConfig({ cwd: folder, courseOf: () => submission.courseId });
   return { config, submission };
 }
 

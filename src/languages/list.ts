@@ -1,6 +1,8 @@
 import { known } from '../base/assert.ts';
 import type { Language } from '../sdk/lab.ts';
+import { GO_HANDOUTS } from './go/handout/handouts.ts';
 import { GO } from './go/language.ts';
+import type { Handouts } from './handouts.ts';
 import type { LanguageSupport } from './language-support.ts';
 import { TYPESCRIPT } from './typescript/language.ts';
 
@@ -9,6 +11,8 @@ export const LANGUAGES: readonly LanguageSupport[] = [TYPESCRIPT, GO];
 
 /** The language of a folder without any code. Its errors say what is missing. */
 export const USUAL_LANGUAGE: LanguageSupport = TYPESCRIPT;
+
+export const HANDOUTS: Handouts = GO_HANDOUTS;
 
 export function languageCalled(id: Language): LanguageSupport {
   return known(

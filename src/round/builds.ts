@@ -21,7 +21,7 @@ import { type Plan, runsOf } from './plan/plan.ts';
 import { showsOneRun } from './plan/settings.ts';
 import { codeFolderOf } from './plan/workspace.ts';
 
-type Tools = Pick<LoadOptions, 'sandbox' | 'compile' | 'signal'>;
+type Tools = Pick<LoadOptions, 'sandbox' | 'askWorker' | 'signal'>;
 
 const CODE = /\.(go|[cm]?[jt]sx?)$/;
 

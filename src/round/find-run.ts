@@ -4,7 +4,7 @@ import { LabsError } from '../base/errors.ts';
 import { printNotes } from '../base/print-notes.ts';
 import { readRunFile } from '../failures/shrink/run-file.ts';
 import { type Course, onMachine } from '../labs/courses/course.ts';
-import { whyNoNativeMachine } from '../languages/go/build/go-test/machines.ts';
+import { HANDOUTS } from '../languages/list.ts';
 import { parseToken, tokenOf } from '../runner/execution/token.ts';
 import type { PlannedRun } from '../runner/verdict/run-result.ts';
 import type { MachineName } from '../testkit/lab-test/original.ts';
@@ -30,7 +30,7 @@ export function findRun(course: Course, tokenOrFile: string, asked?: MachineName
     test.original?.needsPlugins && other === 'wasm'
       ? `only our version of this test runs without that machine: labs test ${test.title}`
       : `the token ${tokenOf({ test: onMachine(test, other), seed })} gives another run of the same test, on the ${WORDS[other]} machine`;
-  const reason = machine === 'native' ? whyNoNativeMachine() : undefined;
+  const reason = machine === 'native' ? HANDOUTS.machines.whyNoNative() : undefined;
   if (reason !== undefined) throw new LabsError('no-machine', `${run}, which this computer lacks: ${reason}`, { hint });
   if (asked === other) throw new LabsError('bad-option', `${run}, but --machine says ${asked}`, { hint });
   return plannedRun;

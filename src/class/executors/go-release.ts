@@ -1,4 +1,5 @@
-import { findToolchain } from '../../languages/go/build/toolchain.ts';
+import { isTested, NEWEST_GO } from '../../languages/go/release/versions.ts';
+import { languageCalled } from '../../languages/list.ts';
 import { orNothing } from '../../runner/submission/or-nothing.ts';
 import { lookInFolder } from '../intake/class-code.ts';
 import { type GradeSpec, testOfSpec } from '../record/grade-spec.ts';
@@ -6,7 +7,13 @@ import type { Unit } from '../record/units.ts';
 
 /** The release of Go with which this machine builds; undefined if it has none that works. */
 export function installedGo(): string | undefined {
-  return orNothing(() => findToolchain().version);
+  return orNothing(() => languageCalled('go').release?.());
+}
+
+/** The release for an autograder: the installed one, so that the staff sees the same runs. Students may use Go even if the staff has none that works. */
+export function pinnedGo(): string {
+  const version = installedGo();
+  return version !== undefined && isTested(version) ? version : NEWEST_GO;
 }
 
 /** Makes a function that tells whether a unit's code is in Go, so that its verdict depends on the release of Go. */

@@ -6,10 +6,10 @@ import { matchesGlobs, nameFitting } from '../../base/globs.ts';
 import { isVendored } from '../../base/is-vendored.ts';
 import { shownPath } from '../../base/paths.ts';
 import { shellWord } from '../../base/shell-word.ts';
-import { dotFilesOfTests, isDotFile, isOfTools } from '../../languages/go/handout/dot-files.ts';
-import { placeholdersBelow } from '../../languages/go/handout/empty-folders.ts';
-import { isSource } from '../../languages/go/handout/lay-over.ts';
+import { HANDOUTS } from '../../languages/list.ts';
 import { CONFIG_NAME } from '../../runner/config/config-name.ts';
+import { isDotFile, isOfTools } from '../../runner/submission/dot-names.ts';
+import { placeholdersBelow } from '../../runner/submission/empty-folders.ts';
 import { type HandoutLayout, layoutOf } from './student-files.ts';
 import { inOrder, readWithVendor, type SubmissionFiles, storeFiles } from './submission-files.ts';
 
@@ -62,7 +62,7 @@ export function keepHandout({ files, digest }: StaffFiles, codeFolder: string): 
 function suggestedPattern({ files }: SubmissionFiles): string {
   const paths = [...files.keys()].filter((path) => !isVendored(path));
   const isOfTester = (path: string) => /test/i.test(posix.basename(path)) || files.get(path)?.includes('"testing"');
-  const sources = paths.filter((path) => isSource(path) && !isOfTester(path));
+  const sources = paths.filter((path) => HANDOUTS.files.isSource(path) && !isOfTester(path));
   const tested = paths.filter((path) => path.endsWith('_test.go')).map((path) => posix.dirname(path));
   const folder = posix.dirname(sources.findLast((path) => tested.includes(posix.dirname(path))) ?? sources[0] ?? '');
   const names = sources.filter((path) => posix.dirname(path) === folder).map((path) => posix.basename(path, '.go'));
@@ -78,7 +78,7 @@ function readFiles(folder: string): SubmissionFiles & Pick<StaffFiles, 'dropped'
     if (/(^|\/)mr-tmp[^/]*\//.test(path) || path === CONFIG_NAME) return false;
     if (isDotFile(path)) {
       if (isOfTools(path) || isVendored(path)) return false;
-      dotFiles ??= dotFilesOfTests(folder);
+      dotFiles ??= HANDOUTS.files.dotFilesOfTests(folder);
       if (!dotFiles.includes(path)) return drop(`${path} (a dot file that no test names)`);
     }
     return !isProgram(join(folder, path)) || drop(`${path} (a compiled program)`);

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { noEffect } from '../../base/print-notes.ts';
 import { COURSES, findCourse } from '../../labs/courses/registry.ts';
-import { describeLeftOut } from '../../languages/go/handout/list-tests.ts';
+import { HANDOUTS } from '../../languages/list.ts';
 import { yearNotes } from '../../round/plan/note-year.ts';
 import { checkHandoutOptions } from '../intake/take-handout.ts';
 import { findSecret } from '../record/course-secret.ts';
@@ -64,7 +64,9 @@ export function planGrade(paths: readonly string[], target: Target, options: Gra
       ...(hasCode ? rulesNotes(ofRun, rulesFile) : []),
       ...(needsSolution ? ['--solution DIR would first check that your own solution passes these tests'] : []),
       ...(course === undefined ? yearNotes(parts, config) : courseNotes(course, ofRun, spec)),
-      ...(saved ? [] : [...describeLeftOut(config.leftOut, ofRun.handout?.originals), ...limitNotes(config, ofRun)]),
+      ...(saved
+        ? []
+        : [...HANDOUTS.describeLeftOut(config.leftOut, ofRun.handout?.originals), ...limitNotes(config, ofRun)]),
       ...idleOptions(options, ofRun, { isNew: saved === undefined, hasCode, isAnonymous }),
     ];
     // The term repeats its own warnings about the config.

@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { LabsError, orError } from '../../base/errors.ts';
 import { noEffect } from '../../base/print-notes.ts';
 import { entriesOf } from '../../labs/courses/course.ts';
-import { isTooOld } from '../../languages/go/build/toolchain.ts';
+import { isTooOld } from '../../languages/go/release/versions.ts';
 import type { Assignment } from '../../runner/config/assignments.ts';
 import type { LoadedConfig } from '../../runner/config/load-config.ts';
 import { expandParts } from '../../runner/config/names.ts';

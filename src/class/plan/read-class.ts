@@ -4,11 +4,9 @@ import { listNames } from '../../base/first-names.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { type Course, entriesOf } from '../../labs/courses/course.ts';
 import { YEARS } from '../../labs/courses/years.ts';
-import { containsLab, folderOf, type LabTree } from '../../languages/go/build/go-target.ts';
-import { misfitOf } from '../../languages/go/build/signatures/misfit.ts';
-import { isTooOld } from '../../languages/go/build/toolchain.ts';
-import { unknownMains } from '../../languages/go/build/unknown-mains.ts';
-import { glanceAtTests, listTests } from '../../languages/go/handout/list-tests.ts';
+import { isTooOld } from '../../languages/go/release/versions.ts';
+import type { MitHandout } from '../../languages/handouts.ts';
+import { HANDOUTS } from '../../languages/list.ts';
 import { labTreeOf } from '../../round/plan/workspace.ts';
 import { orNothing } from '../../runner/submission/or-nothing.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
@@ -162,7 +160,7 @@ function portsWarnings(spec: GradeSpec, entries: readonly ClassEntry[], code: Cl
   const labs = labsOfSpec(spec).map(({ name }) => name);
   const withCode = entries.filter(({ digest }) => digest !== '');
   // What only a few students have is their own.
-  const ofMost = (look: (labTree: LabTree | undefined, folder: string) => string[]) => {
+  const ofMost = (look: (labTree: MitHandout | undefined, folder: string) => string[]) => {
     const found = code.lookAtEach(withCode, (each) => look(labTreeOf(each), each.folder));
     const all = found.flatMap((texts) => [...new Set(texts)]);
     return [...groupBy(all, (text) => text)].flatMap(([text, { length }]) =>
@@ -171,17 +169,17 @@ function portsWarnings(spec: GradeSpec, entries: readonly ClassEntry[], code: Cl
   };
   const unknown = ofMost((labTree, folder) =>
     labTree === undefined
-      ? glanceAtTests(folder).map(({ name }) => name)
+      ? HANDOUTS.glanceAtTests(folder)
       : labs.flatMap((lab) => testsWithoutPorts(labTree, lab, course)),
   );
   // The tester of MapReduce differs by the year, and ours adapts to it.
   const misfits = ofMost((labTree) =>
     labs.flatMap((lab) => {
-      const misfit = labTree && lab !== 'mapreduce' && containsLab(labTree, lab) && misfitOf(labTree, lab);
+      const misfit = labTree && lab !== 'mapreduce' && labTree.contains(lab) && labTree.misfitOf(lab);
       return misfit ? `${misfit.text}${misfit.getsZeros ? ', for which our tests pass zero values' : ''}` : [];
     }),
   );
-  const hasOwnMain = (labTree: LabTree | undefined) => labTree !== undefined && unknownMains(labTree.root).length > 0;
+  const hasOwnMain = (labTree: MitHandout | undefined) => labTree !== undefined && labTree.unknownMains().length > 0;
   const ownMains = code.lookAtEach(labs.includes('mapreduce') ? withCode : [], (each) => hasOwnMain(labTreeOf(each)));
   const withMains = withCode.filter((_, place) => ownMains[place]).map(({ id }) => id);
   const names = listNames(unknown);
@@ -196,9 +194,7 @@ function portsWarnings(spec: GradeSpec, entries: readonly ClassEntry[], code: Cl
   ].map((text) => `${text}; --handout DIR grades with the tests in your handout`);
 }
 
-function testsWithoutPorts(labTree: LabTree, lab: string, { tests }: Course): string[] {
-  const folder = folderOf(labTree, lab);
+function testsWithoutPorts(labTree: MitHandout, lab: string, { tests }: Course): string[] {
   const ports = tests.filter(({ entry }) => entry.name === lab);
-  const listed = folder === undefined ? [] : listTests(join(labTree.root, folder), { machine: 'wasm' }, 0);
-  return listed.flatMap(({ name }) => (ports.some((port) => isPortOf(port, name)) ? [] : name));
+  return labTree.testsOf(lab).filter((name) => !ports.some((port) => isPortOf(port, name)));
 }

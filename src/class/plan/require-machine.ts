@@ -1,6 +1,6 @@
 import { LabsError } from '../../base/errors.ts';
 import { limitsThatDiffer } from '../../base/sandbox/host-limits.ts';
-import { whyNoNativeMachine } from '../../languages/go/build/go-test/machines.ts';
+import { HANDOUTS } from '../../languages/list.ts';
 import type { MachineName } from '../../testkit/lab-test/original.ts';
 import { type GradeSpec, machineOfSpec } from '../record/grade-spec.ts';
 
@@ -16,7 +16,7 @@ export function keptMachine(spec: GradeSpec, asked: MachineName | undefined): Ma
 /** Returns warnings about limits that do not hold here. @throws LabsError if this computer lacks the machine of a class run. */
 export function checkMachine(spec: GradeSpec): string[] {
   if (machineOfSpec(spec) !== 'native') return [];
-  const reason = whyNoNativeMachine();
+  const reason = HANDOUTS.machines.whyNoNative();
   if (reason !== undefined) {
     throw new LabsError('no-machine', `the run needs the native machine, which this computer lacks: ${reason}`, {
       hint: 'use another computer, or grade everybody in a new folder with --machine wasm',

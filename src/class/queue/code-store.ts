@@ -5,7 +5,7 @@ import { gunzip, gzip } from 'node:zlib';
 import type { Redis } from 'ioredis';
 import * as z from 'zod';
 import { writeWhole } from '../../base/write-whole.ts';
-import { CARRIED_MODULES } from '../../languages/go/build/staff-modules.ts';
+import { HANDOUTS } from '../../languages/list.ts';
 import { unpackPackages } from '../../languages/typescript/build/course-packages.ts';
 import { staysInside } from '../intake/read-in-sandbox.ts';
 import { BYTES_MAX, digestOf, OF_VENDOR, readWithVendor, storeFiles } from '../intake/submission-files.ts';
@@ -105,7 +105,7 @@ export class CodeStore {
   async fetchModules(digest: string, handout: string): Promise<void> {
     const key = modulesKeyOf(digest);
     for (const path of (await this.#redis.hkeys(key)).filter(staysInside)) {
-      const file = join(handout, CARRIED_MODULES, path);
+      const file = join(handout, HANDOUTS.files.modulesFolder, path);
       const content = existsSync(file) ? null : await this.#redis.hgetBuffer(key, path);
       if (content === null) continue;
       mkdirSync(dirname(file), { recursive: true });

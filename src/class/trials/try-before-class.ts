@@ -2,7 +2,7 @@ import { listNames } from '../../base/first-names.ts';
 import { matchesGlobs } from '../../base/globs.ts';
 import { printNotes } from '../../base/print-notes.ts';
 import type { Sandbox } from '../../base/sandbox/sandbox.ts';
-import { tryHandout } from '../../languages/go/handout/try-handout.ts';
+import { HANDOUTS } from '../../languages/list.ts';
 import { printWait } from '../../round/load-code.ts';
 import type { LoadedConfig } from '../../runner/config/load-config.ts';
 import { installedGo } from '../executors/go-release.ts';
@@ -41,7 +41,7 @@ export async function tryBeforeClass(spec: GradeSpec, config: LoadedConfig, sand
     onWait: printWait,
   };
   for (const entry of new Set(courseOfSpec(spec).tests.map((test) => test.entry))) {
-    const error = await tryHandout(handout, entry, options);
+    const error = await HANDOUTS.tryOut(handout, entry, options);
     if (error === undefined) continue;
     printNotes('warning', [
       `the handout’s own code does not compile with its tests: ${error}. A submission whose only errors are in your files will need review; to avoid that, put your solution into the handout`,

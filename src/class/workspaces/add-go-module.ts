@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { packagePath } from '../../base/package-path.ts';
 import { shownPath } from '../../base/paths.ts';
-import type { LabTree } from '../../languages/go/build/go-target.ts';
+import type { MitHandout } from '../../languages/handouts.ts';
 
 /** Adds the package `lab` to a module, for editors and `go vet`. @param labTree MIT's handout, whose Raft takes our peers. */
-export function addGoDeclarations(module: string, labTree?: LabTree): void {
+export function addGoDeclarations(module: string, labTree?: MitHandout): void {
   cpSync(packagePath('templates', 'lab-go', 'lab'), join(module, 'lab'), { recursive: true });
   const name = labTree && moduleNameIn(labTree.moduleFolder);
   if (name === undefined) return;

@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { filesBelow } from '../../base/files-below.ts';
 import { shownPath } from '../../base/paths.ts';
-import { folderOf } from '../../languages/go/build/go-target.ts';
 import { LANGUAGES } from '../../languages/list.ts';
 import { entryCalled } from '../../runner/submission/lab-entries.ts';
 import { folderFor } from '../../runner/submission/languages.ts';
@@ -54,7 +53,7 @@ export function checkStubs(
   { labTree, course }: StudentWorkspace,
 ): void {
   const isOf = (lab: string, way: string): boolean => {
-    const folder = (labTree && entryCalled(lab) && folderOf(labTree, lab)) || lab;
+    const folder = (labTree && entryCalled(lab) && labTree.folderOf(lab)) || lab;
     return LANGUAGES.some((language) => language.placesOf(lab).includes(way)) || way.startsWith(`${folder}/`);
   };
   const differsIn = (other: string, way: string): boolean =>

@@ -6,7 +6,8 @@ import { orElse } from '../../base/or-else.ts';
 import { isOutside, realPath, shownPath } from '../../base/paths.ts';
 import { readJsonText } from '../../base/read-input.ts';
 import { findCourse, UNNAMED_COURSE } from '../../labs/courses/registry.ts';
-import { courseOf, findLabTree, type LabTree } from '../../languages/go/build/go-target.ts';
+import type { MitHandout } from '../../languages/handouts.ts';
+import { HANDOUTS } from '../../languages/list.ts';
 import { STAFF_ONLY } from '../../round/plan/scenarios/load-labs.ts';
 import { CONFIG_NAME } from '../../runner/config/config-name.ts';
 import { parseJson } from '../../runner/config/parse-json.ts';
@@ -25,7 +26,7 @@ export interface StudentWorkspace {
   /** The folder of its modules or packages. */
   codeFolder: string;
   /** Present in MIT's handout for Go. */
-  labTree: LabTree | undefined;
+  labTree: MitHandout | undefined;
 }
 
 const keys = z
@@ -48,7 +49,7 @@ export function findStudentWorkspace(given: string): StudentWorkspace | undefine
       hint: '`labs list` in that folder shows the mistake',
     });
   const submission = resolve(folder, config.submission ?? '.');
-  const found = findLabTree(submission);
+  const found = HANDOUTS.findMit(submission);
   const labTree = found && !isOutside(folder, found.root) && existsSync(join(found.root, 'labrpc')) ? found : undefined;
   if (configText === undefined && labTree === undefined) return undefined;
   const labs = config.labs ?? [];
@@ -57,7 +58,7 @@ export function findStudentWorkspace(given: string): StudentWorkspace | undefine
     throw new LabsError('bad-option', `${shownPath(path)} has the key "handout", or code outside of its folder`, {
       hint: 'name a student’s workspace, or a new folder',
     });
-  const implied = () => (labTree ? courseOf(labTree) : UNNAMED_COURSE);
+  const implied = () => labTree?.courseId() ?? UNNAMED_COURSE;
   return {
     folder,
     configText,

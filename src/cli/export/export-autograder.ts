@@ -24,7 +24,7 @@ import {
   timeoutSOf,
 } from '../../class/autograders/platform-limits.ts';
 import { withoutHiddenTests } from '../../class/autograders/without-hidden-tests.ts';
-import { installedGo } from '../../class/executors/go-release.ts';
+import { pinnedGo } from '../../class/executors/go-release.ts';
 import { type HandoutPlace, readHandout } from '../../class/intake/staff-files.ts';
 import { checkHandoutOptions } from '../../class/intake/take-handout.ts';
 import { findSolutions } from '../../class/trials/find-solutions.ts';
@@ -33,10 +33,7 @@ import { tryLocally } from '../../class/trials/try-locally.ts';
 import { packTool } from '../../class/workspaces/pack-tool.ts';
 import { OWN_COURSE } from '../../labs/courses/registry.ts';
 import { findSubmission } from '../../languages/find-submission.ts';
-import { wantedMachine } from '../../languages/go/build/go-test/machines.ts';
-import { CARRIED_MODULES, modulesToCarry } from '../../languages/go/build/staff-modules.ts';
-import { isTested, NEWEST_GO } from '../../languages/go/build/toolchain.ts';
-import { describeLeftOut } from '../../languages/go/handout/list-tests.ts';
+import { HANDOUTS } from '../../languages/list.ts';
 import { PACKAGES_ARCHIVE, packCoursePackages } from '../../languages/typescript/build/course-packages.ts';
 import { gradedPart } from '../../report/graded-part.ts';
 import { noteYear } from '../../round/plan/note-year.ts';
@@ -122,11 +119,11 @@ async function autograderParts(
   printNotes('warning', config.warnings);
   noteYear(parts, config);
   const planned = config.handout?.originals.filter(({ id }) => parts.includes(partOf(id)));
-  printNotes('note', describeLeftOut(config.leftOut, planned));
+  printNotes('note', HANDOUTS.describeLeftOut(config.leftOut, planned));
   noteNoEffect(machine && planned === undefined, '--machine', 'without a handout');
   noteNoEffect(course && planned !== undefined, '--course', 'with a handout, whose tests are graded');
   // This computer's default is not passed on: the autograder runs on Linux, wherever it was exported.
-  const named = machine || process.env.LABS_MACHINE ? wantedMachine(machine) : undefined;
+  const named = machine || process.env.LABS_MACHINE ? HANDOUTS.machines.wanted(machine) : undefined;
   noteNoEffect(options.allowWeakerSandbox && planned === undefined, '--allow-weaker-sandbox', 'without a handout');
   const allowsWeakerSandbox = options.allowWeakerSandbox === true && planned !== undefined;
   const choice = { system, machine: named ?? written.machine, allowsWeakerSandbox };
@@ -213,7 +210,7 @@ async function handoutFiles(
   const { files, layout } = readHandout(handout);
   describeHandout(handout);
   const packages = tests.map((test) => test.package);
-  const modules = await modulesToCarry(handout.folder, packages);
+  const modules = await HANDOUTS.files.modulesToCarry(handout.folder, packages);
   for (const complaint of modules.complaints)
     printNotes('warning', [`the autograder lacks a module that go.mod requires: ${complaint}`]);
   // The handout's copies of the students' files only tell where a submission's files belong.
@@ -229,7 +226,9 @@ async function handoutFiles(
     printNotes('note', [
       `${isSolution === undefined ? 'without --solution, labs does not try the handout' : 'the handout does not pass every test'}, so the students’ files in it are exported with their code: make sure that this is starter code`,
     ]);
-  const carried = [...modules.files].map(([path, content]) => [`${CARRIED_MODULES}/${path}`, content] as const);
+  const carried = [...modules.files].map(
+    ([path, content]) => [`${HANDOUTS.files.modulesFolder}/${path}`, content] as const,
+  );
   return {
     config: configWith(written, {
       handout: HANDOUT_NAME,
@@ -249,12 +248,6 @@ function configWith(written: object, keys: object): string {
 /** Our own labs name no languages, and accept both. */
 function acceptsGo({ course }: LoadedConfig, parts: readonly string[]): boolean {
   return course.tests.some(({ id, entry }) => parts.includes(partOf(id)) && (entry.languages?.includes('go') ?? true));
-}
-
-/** The installed release, so that the staff sees the same runs. Students may use Go even if the staff has none that works. */
-function pinnedGo(): string {
-  const version = installedGo();
-  return version !== undefined && isTested(version) ? version : NEWEST_GO;
 }
 
 function write(folder: string, files: readonly AutograderFile[]): void {

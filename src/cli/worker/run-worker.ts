@@ -11,7 +11,7 @@ import { Connection } from '../../class/queue/connect.ts';
 import { QueueWorker } from '../../class/queue/queue-worker.ts';
 import { REASON_CHARS_MAX, type UnitJob } from '../../class/queue/unit-job.ts';
 import type { Unit } from '../../class/record/units.ts';
-import { chooseMachine } from '../../languages/go/build/go-test/machines.ts';
+import { HANDOUTS } from '../../languages/list.ts';
 import { machineFor } from '../../round/plan/machine-for.ts';
 import { machineWithClock } from '../../round/plan/open-config.ts';
 import { parseJobs } from '../../round/plan/parse-count.ts';
@@ -32,7 +32,8 @@ export async function runWorker(options: WorkerCommandOptions): Promise<number> 
   const atATime = parseJobs(jobs);
   const isolationOf = isolations(allowWeakerSandbox ?? false);
   const isNative =
-    chooseMachine(machineFor(machineWithClock(machine, realClock))) === 'native' && findSandbox().sandbox.hasBubblewrap;
+    HANDOUTS.machines.choose(machineFor(machineWithClock(machine, realClock))) === 'native' &&
+    findSandbox().sandbox.hasBubblewrap;
   const tools = { labs: labsVersion(), go: installedGo(), isNative, isRealClock: realClock && isNative };
   noteNoEffect(realClock && !isNative, '--real-clock', 'without the native machine');
   if (isNative) printNotes('warning', limitsThatDiffer());

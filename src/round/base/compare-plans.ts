@@ -122,7 +122,7 @@ function rulesOf({ test }: PlannedTest, { plan: { workspace, settings }, tree }:
     race: submission.language === 'Go' && config.race,
     language: submission.language,
     'folder of the code': place(labTree?.root ?? submission.folder),
-    'package of Raft': labTree?.raft,
+    'package of Raft': labTree?.folderOf('raft'),
     [`entries.${test.entry.name}`]: config.entries[test.entry.name],
     ...(test.entry.observesRaft && { 'entries.raft': config.entries.raft }),
     handout: place(config.handout?.folder),

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, posix, sep } from 'node:path';
 import { matchesGlobs } from '../../base/globs.ts';
 import { realPath } from '../../base/paths.ts';
-import { studentGlobs } from '../../languages/go/handout/student-globs.ts';
+import { HANDOUTS } from '../../languages/list.ts';
 import type { Plan } from '../plan/plan.ts';
 import { labTreeOf, type Workspace } from '../plan/workspace.ts';
 import type { Tree } from './tree.ts';
@@ -18,7 +18,11 @@ export function changedTesterFiles({ workspace, tests }: Plan, own: Tree, other:
   const { handout } = workspace.config;
   const folder = handout?.folder ?? labTreeOf(workspace.submission)?.moduleFolder;
   if (folder === undefined) return [];
-  const globs = handout?.studentFiles ?? studentGlobs(folder, undefined) ?? studentGlobs(folder, ['**/*.go']) ?? [];
+  const globs =
+    handout?.studentFiles ??
+    HANDOUTS.files.studentGlobs(folder, undefined) ??
+    HANDOUTS.files.studentGlobs(folder, ['**/*.go']) ??
+    [];
   const isSource = (path: string) => /\.(go|s)$/.test(path);
   const isOfTester = (path: string) => !matchesGlobs(globs, path.replace(/\.s$/, '.go'));
   const isInput = (path: string) =>

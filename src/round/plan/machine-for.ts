@@ -1,16 +1,17 @@
 import { printNotes } from '../../base/print-notes.ts';
-import { type MachineName, wantedMachine } from '../../languages/go/build/go-test/machines.ts';
+import { HANDOUTS } from '../../languages/list.ts';
 import type { Config } from '../../runner/config/schema.ts';
+import type { MachineName } from '../../testkit/lab-test/original.ts';
 
 let hasTold = false;
 
-/** The {@link wantedMachine}. If that is WebAssembly only because this Linux lacks something, a note says so once. */
+/** The machine that is wanted. If that is WebAssembly only because this Linux lacks something, a note says so once. */
 export function machineFor(
   asked?: string,
   config: Pick<Config, 'machine' | 'race'> = {},
   isSandboxed = false,
 ): MachineName {
-  return wantedMachine(asked, config, {
+  return HANDOUTS.machines.wanted(asked, config, {
     isSandboxed,
     onLack(lack) {
       if (!hasTold)

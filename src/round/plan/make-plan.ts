@@ -5,11 +5,10 @@ import { groupBy } from '../../base/group-by.ts';
 import { shownPath } from '../../base/paths.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import { HANDOUT_COURSE, testsOf } from '../../labs/courses/course.ts';
-import { describeLeftOut } from '../../languages/go/handout/list-tests.ts';
+import { HANDOUTS } from '../../languages/list.ts';
 import { findAssignment } from '../../runner/config/assignments.ts';
 import { partsCalled, testsCalled } from '../../runner/config/names.ts';
 import { type PlanRequest, requestedTests } from '../../runner/execution/plan.ts';
-import { seekingRaces } from '../../runner/execution/seeking-races.ts';
 import { handoutsBelow } from '../../runner/submission/code-folders.ts';
 import type { PlannedRun } from '../../runner/verdict/run-result.ts';
 import { type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
@@ -23,6 +22,7 @@ import { pointToGoTest, unknownPackageNotes } from './point-to-go-test.ts';
 import { runsFor, runsOfOriginals, withOriginals } from './runs-for.ts';
 import { expandScenarioFiles, submittedNote } from './scenarios/names.ts';
 import { originsFor } from './scenarios/origins.ts';
+import { seekingRaces } from './seeking-races.ts';
 import { settingsFor } from './settings.ts';
 import { labTreeOf, lacksCode, openWorkspace, type Workspace } from './workspace.ts';
 
@@ -63,7 +63,10 @@ export function makePlan(
   const narrowing = command === 'ci' ? (options.assignment ?? workspace.config.ci.parts) : options.run;
   const isAll = typed.includes('all') || (typed.length === 0 && narrowing === undefined);
   const leftOut = isAll
-    ? [...(setting.settings.style ? unknownPackageNotes(workspace) : []), ...describeLeftOut(workspace.config.leftOut)]
+    ? [
+        ...(setting.settings.style ? unknownPackageNotes(workspace) : []),
+        ...HANDOUTS.describeLeftOut(workspace.config.leftOut),
+      ]
     : [];
   // The summary of `labs ci` has this note.
   const ofScenarios = command === 'ci' ? [] : submittedNote(workspace.config.submittedScenarios);

@@ -1,5 +1,5 @@
 import { LabsError } from '../../base/errors.ts';
-import { testBuild } from '../../languages/go/handout/test-build.ts';
+import { HANDOUTS } from '../../languages/list.ts';
 import { type ConfigRequest, type LoadedConfig, loadConfig } from '../../runner/config/load-config.ts';
 import type { MachineName } from '../../testkit/lab-test/original.ts';
 import { machineFor } from './machine-for.ts';
@@ -7,7 +7,7 @@ import type { ScenarioOrigins } from './options.ts';
 import { loadLabs } from './scenarios/load-labs.ts';
 import { submittedIn } from './scenarios/origins.ts';
 
-export interface OpenRequest extends Omit<ConfigRequest, 'buildOf' | 'labsOf'> {
+export interface OpenRequest extends Omit<ConfigRequest, 'handoutReader' | 'labsOf'> {
   /** Absent: the config's labs count, and are loaded in the sandbox. */
   origins?: ScenarioOrigins;
   /** The folder to which the paths in labs are relative; absent: that of the config. */
@@ -36,8 +36,9 @@ export function openConfig({
   return loadConfig(cwd, {
     ...request,
     labsOf: (config) => loadLabs(config, origins, showFrom),
-    buildOf: (config) =>
-      testBuild(machineFor(machine, { ...config, machine: config.machine ?? savedMachine }, isSandboxed), config.race),
+    handoutReader: HANDOUTS.readerFor((config) =>
+      machineFor(machine, { ...config, machine: config.machine ?? savedMachine }, isSandboxed),
+    ),
   });
 }
 

@@ -56,7 +56,7 @@ export interface CodeOptions extends ConfigOptions, HostOptions {
   looks?: boolean;
   /** False with `--no-cache`. */
   cache?: boolean;
-  compile?: LoadOptions['compile'];
+  askWorker?: LoadOptions['askWorker'];
   snapshot?: LoadOptions['snapshot'];
   signal?: LoadOptions['signal'];
   probed?: LoadOptions['probed'];

@@ -2,8 +2,7 @@ import { basename, join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { shownPath } from '../../base/paths.ts';
 import { shellWord } from '../../base/shell-word.ts';
-import { testedFolders } from '../../languages/go/build/go-test/go-package.ts';
-import { unknownLayout, unknownPackages } from '../../languages/go/build/unknown-packages.ts';
+import { HANDOUTS } from '../../languages/list.ts';
 import { labTreeOf, type Workspace } from './workspace.ts';
 
 /** Notes about the packages with tests in MIT's handout that belong to no lab, and run only when they are asked for. */
@@ -13,7 +12,8 @@ export function unknownPackageNotes({ config, submission }: Workspace): string[]
   const listed = config.course.tests.flatMap(({ original }) =>
     original ? join(labTree.moduleFolder, original.package) : [],
   );
-  return unknownPackages(labTree)
+  return labTree
+    .unknownPackages()
     .filter((folder) => !listed.includes(folder))
     .map(
       (folder) =>
@@ -31,10 +31,12 @@ export function pointToGoTest(error: unknown, workspace: Workspace, words: reado
   const { submission } = workspace;
   const labTree = labTreeOf(submission);
   if (labTree === undefined && submission.courseId !== undefined) return error;
-  const packages = labTree === undefined ? testedFolders(submission.folder) : unknownPackages(labTree);
+  const packages = labTree === undefined ? HANDOUTS.testedFolders(submission.folder) : labTree.unknownPackages();
   const [first, ...others] = packages;
   if (error.code === 'no-entry')
-    return first === undefined ? error : unknownLayout(error.code, 'there is no package of a lab', [first, ...others]);
+    return first === undefined
+      ? error
+      : HANDOUTS.unknownLayout(error.code, 'there is no package of a lab', [first, ...others]);
   const named = packages.find((folder) => words.some((word) => basename(word) === basename(folder)));
-  return named === undefined ? error : unknownLayout(error.code, error.message, [named]);
+  return named === undefined ? error : HANDOUTS.unknownLayout(error.code, error.message, [named]);
 }

@@ -3,11 +3,11 @@ import { namesOneTest, testsCalled } from '../../runner/config/names.ts';
 import { withHoldRuns } from '../../runner/execution/holds/hold-runs.ts';
 import { type PlanRequest, withSeeds } from '../../runner/execution/plan.ts';
 import { searchRun, withSearchRuns } from '../../runner/execution/search/search-runs.ts';
-import { seekingRaces } from '../../runner/execution/seeking-races.ts';
 import { withCompanions } from '../../runner/verdict/companions.ts';
 import { isVaried, type PlannedRun } from '../../runner/verdict/run-result.ts';
 import { isSearch, type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
 import type { Plan } from './plan.ts';
+import { seekingRaces } from './seeking-races.ts';
 import { showsOneRun } from './settings.ts';
 import type { Workspace } from './workspace.ts';
 

@@ -4,7 +4,7 @@ import { LabsError } from '../../base/errors.ts';
 import { printNotes } from '../../base/print-notes.ts';
 import { RunUser } from '../../base/sandbox/run-user.ts';
 import type { Sandbox } from '../../base/sandbox/sandbox.ts';
-import { findToolchain, folderForPrograms } from '../../languages/go/build/toolchain.ts';
+import { HANDOUTS } from '../../languages/list.ts';
 import type { LoadedConfig } from '../../runner/config/load-config.ts';
 import { writableFolder } from '../../runner/submission/cache.ts';
 import type { PlannedReports } from './plan-reports.ts';
@@ -41,7 +41,7 @@ async function tryPermissions(closed: readonly string[]): Promise<void> {
   try {
     const open = closed.find((path) => user.canReach(path));
     if (open !== undefined) throw refusal(`other users can reach ${open}`, 'put it into a folder with mode 700');
-    const temporary = folderForPrograms(findToolchain());
+    const temporary = HANDOUTS.machines.folderForPrograms();
     if (!user.canReach(temporary)) throw refusal(`other users cannot reach ${temporary}`, 'set GOTMPDIR to /tmp');
   } catch (error) {
     if (!(error instanceof Error && 'syscall' in error)) throw error;

@@ -7,14 +7,13 @@ import { shownText } from '../../base/shown-text.ts';
 import type { HintLevel } from '../../failures/explain/hint-for.ts';
 import { entriesOf, HANDOUT_COURSE } from '../../labs/courses/course.ts';
 import { findSubmission, hasUsualCode } from '../../languages/find-submission.ts';
-import { findLabTree, type LabTree } from '../../languages/go/build/go-target.ts';
-import { distrustWorkingDirectory } from '../../languages/go/build/toolchain.ts';
-import { lacksPorts, topOf, withOwnTests } from '../../languages/go/handout/own-tests.ts';
-import { USUAL_LANGUAGE } from '../../languages/list.ts';
+import type { MitHandout } from '../../languages/handouts.ts';
+import { HANDOUTS, USUAL_LANGUAGE } from '../../languages/list.ts';
 import type { LoadedConfig } from '../../runner/config/load-config.ts';
 import { handoutsBelow } from '../../runner/submission/code-folders.ts';
 import { LAB_ENTRIES } from '../../runner/submission/lab-entries.ts';
 import type { Submission } from '../../runner/submission/submission.ts';
+import { distrustWorkingDirectory } from '../../runner/submission/trusted-folder.ts';
 import { machineFor } from './machine-for.ts';
 import { machineWithClock, type OpenRequest, openConfig } from './open-config.ts';
 import { type CodeOptions, type ScenarioOrigins, wantsSandbox } from './options.ts';
@@ -87,9 +86,8 @@ export function openWorkspace(
   const whole =
     labTree === undefined
       ? chosen
-      : withOwnTests(
+      : labTree.withOwnTests(
           chosen,
-          labTree,
           machineFor(machineWithClock(options.machine, options.realClock), loaded, isSandboxed),
         );
   // The handout's own tests were unknown when the config's names were checked.
@@ -118,7 +116,7 @@ export function openWorkspace(
 }
 
 /** An autograder ignores a student's scenarios. A folder without code may be full of downloaded submissions. */
-function ownScenarioFiles(workspace: Workspace, labTree: LabTree | undefined, options: CodeOptions): string[] {
+function ownScenarioFiles(workspace: Workspace, labTree: MitHandout | undefined, options: CodeOptions): string[] {
   if (options.findCode) return [];
   const { config, submission } = workspace;
   const here = options.cwd ?? process.cwd();
@@ -142,8 +140,8 @@ export function openForPorts(options: CodeOptions): Workspace {
 }
 
 /** MIT's handout that a submission is a part of; undefined for one that our ports in Go do not test. */
-export function labTreeOf({ folder, courseId = '' }: Submission): LabTree | undefined {
-  return /^\d+$/.test(courseId) ? findLabTree(folder) : undefined;
+export function labTreeOf({ folder, courseId = '' }: Submission): MitHandout | undefined {
+  return /^\d+$/.test(courseId) ? HANDOUTS.findMit(folder) : undefined;
 }
 
 /** The top of a submission's Go tests, if only these run. */
@@ -151,10 +149,10 @@ function ownTestsOf(submission: Submission, { course, originals }: CodeOptions, 
   const { folder, courseId } = submission;
   if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory())
     return course === HANDOUT_COURSE ? folder : undefined;
-  if (course === HANDOUT_COURSE) return topOf(folder);
+  if (course === HANDOUT_COURSE) return HANDOUTS.topOf(folder);
   if (course !== undefined || originals === false || !isWanted) return undefined;
   const mayBeGo = courseId === undefined ? !hasUsualCode(folder) : labTreeOf(submission) !== undefined;
-  return mayBeGo && lacksPorts(folder) ? topOf(folder) : undefined;
+  return mayBeGo && HANDOUTS.lacksPorts(folder) ? HANDOUTS.topOf(folder) : undefined;
 }
 
 /** The config as far as it says where the submission is. */

@@ -1,11 +1,11 @@
 import type { RunToExplain } from '../../failures/explain/record-for.ts';
-import { seekingRaces } from '../../runner/execution/seeking-races.ts';
 import { TestRunner, type TestRunnerOptions } from '../../runner/execution/test-runner.ts';
 import type { PlannedRun } from '../../runner/verdict/run-result.ts';
 import type { Aspect } from '../../testkit/lab-test/observed-run/observed-run.ts';
 import type { RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { endOf, shownFailure } from '../../testkit/lab-test/test-run.ts';
 import type { ChosenRun } from '../choose-run.ts';
+import { seekingRaces } from '../plan/seeking-races.ts';
 import { hasQuestion, type Questions } from './explain-options.ts';
 
 export interface JudgedRun extends RunToExplain {

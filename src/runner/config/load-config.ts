@@ -19,16 +19,13 @@ import {
 } from '../../labs/courses/course.ts';
 import { COURSE_IDS, COURSES, findCourse, OWN_COURSE, SAME_LABS, UNNAMED_COURSE } from '../../labs/courses/registry.ts';
 import { LABS } from '../../labs/registry.ts';
-import type { TestBuild } from '../../languages/go/handout/compiled-files.ts';
-import type { ListedTest } from '../../languages/go/handout/list-tests.ts';
-import { type ResolvedHandout, resolveHandout } from '../../languages/go/handout/resolve-handout.ts';
-import { studentGlobs } from '../../languages/go/handout/student-globs.ts';
 import { labRecordsIn } from '../../scenarios/own-lab/record.ts';
 import type { Original } from '../../testkit/lab-test/original.ts';
 import { type Presets, policyOf } from '../../testkit/lab-test/policy.ts';
 import type { ScenarioFile } from '../../testkit/lab-test/user-scenario.ts';
 import { checkDeadlines } from './assignments.ts';
 import { CONFIG_NAME } from './config-name.ts';
+import type { HandoutReader, ListedTest, ResolvedHandout } from './handout-reader.ts';
 import { refuseClashes, withoutAbsentTests } from './own-labs.ts';
 import { lineAt, parseJson, repeatedKeys } from './parse-json.ts';
 import { type Problem, requiredPoints, resolveConfig } from './resolve-config.ts';
@@ -98,8 +95,8 @@ export interface ConfigRequest {
   ownTests?: (config: Pick<LoadedConfig, 'entries' | 'submissionFolder' | 'originals'>) => string | undefined;
   /** The course with the tests that a student's copy of MIT's handout adds to it. `ci.parts` may name those, too. */
   wholeCourse?: Course | undefined;
-  /** The build of a handout's tests. Absent: for the machine that the file names, or WebAssembly, and without asking Go. */
-  buildOf?: (config: Pick<Config, 'machine' | 'race'>) => TestBuild;
+  /** Reads a handout's own tests. Only the command knows the machine for which they are built. */
+  handoutReader?: HandoutReader;
   /** The staff's solution, whatever the file says. */
   solution?: string | undefined;
   /** The folders of the labs, if no file is loaded. */
@@ -224,8 +221,7 @@ function handoutOf(
   const named =
     request.handout === undefined ? (written ?? request.savedHandout?.folder) : resolve(folder, request.handout);
   const mayLackTests = request.mayLackHidden === true && config.hidden !== undefined;
-  const buildOf = (): TestBuild =>
-    request.buildOf?.(config) ?? { machine: config.machine ?? 'wasm', isRace: config.race };
+  const reader = (): HandoutReader => known(request.handoutReader, 'reader of handouts');
   if (named !== undefined) {
     // A stored run brings its own handout, and may need nothing of this config.
     if (written || request.handout !== undefined) refuseScenarios(config);
@@ -233,19 +229,18 @@ function handoutOf(
     const globs =
       request.studentFiles ?? assignment?.studentFiles ?? config.studentFiles ?? request.savedHandout?.studentFiles;
     return {
-      ...resolveHandout(config, named, { build: buildOf(), mayLackTests: mayLackTests && named === submissionFolder }),
-      studentFiles: studentGlobs(named, globs),
+      ...reader().resolve(config, named, mayLackTests && named === submissionFolder),
+      studentFiles: reader().studentGlobs(named, globs),
     };
   }
   const top = config.labs ? undefined : request.ownTests?.({ ...config, submissionFolder });
   if (top === undefined) return undefined;
-  const build = buildOf();
-  const resolved = resolveHandout(config, top, { build, mayLackTests });
+  const resolved = reader().resolve(config, top, mayLackTests);
   if (!resolved.problems.some(({ changesScores }) => changesScores)) return resolved;
   // Without "handout", the config may be about our ports.
   const message = 'the key does not fit the tests of this folder, so each of them is worth one point';
   return {
-    ...resolveHandout({ ...config, parts: {} }, top, { build, mayLackTests: true }),
+    ...reader().resolve({ ...config, parts: {} }, top, true),
     problems: [{ path: ['parts'], message, changesScores: false }],
   };
 }

@@ -1,5 +1,4 @@
 import type { Answer as ScriptAnswer } from '../../base/sandbox/sandboxed-script.ts';
-import type { FromGoWorker } from '../../languages/go/go-test/messages.ts';
 import type { FromWorker } from './messages.ts';
 import { type Exchange, type OnProgress, type Worker, WorkerProcess } from './worker-process.ts';
 
@@ -25,6 +24,11 @@ export interface WorkerSource {
   take(request: WorkerRequest): Worker;
 }
 
+/** The part of any worker's message that decides whether the worker is kept if it is given back now. */
+export interface MemoryNote {
+  holdsMemory?: boolean;
+}
+
 /** Time for a run that nobody waits for to end. Its worker is killed then, and its optimised code is lost. */
 const GRACE_MS = 300;
 /** Time without work after which a worker ends, and gives its memory back. */
@@ -39,11 +43,9 @@ export function hasFailedItself(outcome: Exchange<unknown>): boolean {
   return 'error' in answer || ('run' in answer && answer.run.status === 'harness-error');
 }
 
-/** True for a worker that has stopped in the middle of a test binary, or whose binary has used up its memory. */
+/** True for a worker which says so: it has stopped in the middle of a test binary, or its binary has used up the memory. */
 function holdsMemory(outcome: Exchange<unknown>): boolean {
-  if ('death' in outcome) return false;
-  const answer = outcome.message as FromWorker | FromGoWorker;
-  return 'prints' in answer && (answer.end === undefined || answer.end.end === 'out-of-memory');
+  return 'message' in outcome && (outcome.message as MemoryNote).holdsMemory === true;
 }
 
 interface Idle {

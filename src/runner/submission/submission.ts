@@ -1,7 +1,7 @@
 import type { Sandbox } from '../../base/sandbox/sandbox.ts';
 import type { Course } from '../../labs/courses/course.ts';
-import type { ModuleForm } from '../../languages/go/build/load-go.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
+import type { BuildForm } from './build-form.ts';
 import type { LoadedSubmission } from './loaded-submission.ts';
 import type { Snapshot, SourceRules } from './snapshot.ts';
 import type { SourcePatch } from './source-patch.ts';
@@ -65,7 +65,7 @@ export interface Grading {
   packages?: string | undefined;
 }
 
-export interface LoadOptions extends ModuleForm {
+export interface LoadOptions extends BuildForm {
   grading?: Grading | undefined;
   /** Lab → folder of another submission whose module is taken instead (`--with raft=…`). */
   substitutes?: ReadonlyMap<LabEntry, string>;

@@ -22,7 +22,7 @@ import {
   gradescopeAutograder,
 } from '../../../src/class/autograders/autograder.ts';
 import { limitWarnings, sizeWarnings } from '../../../src/class/autograders/platform-limits.ts';
-import { NEWEST_GO } from '../../../src/languages/go/build/toolchain.ts';
+import { NEWEST_GO } from '../../../src/languages/go/release/versions.ts';
 import { folderWith, labs, raftModule } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { lockHandout } from '../../go/lock-handout.ts';

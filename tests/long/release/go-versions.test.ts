@@ -1,7 +1,8 @@
 import { chmodSync, cpSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { findToolchain, minorVersion, NEWEST_GO, OLDEST_GO } from '../../../src/languages/go/build/toolchain.ts';
+import { findToolchain } from '../../../src/languages/go/build/toolchain.ts';
+import { minorVersion, NEWEST_GO, OLDEST_GO } from '../../../src/languages/go/release/versions.ts';
 import { folderWith, labs } from '../../cli/labs.ts';
 import { changedReference, resultIn } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';

@@ -1,7 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { findToolchain, minorVersion } from '../../../src/languages/go/build/toolchain.ts';
+import { findToolchain } from '../../../src/languages/go/build/toolchain.ts';
+import { minorVersion } from '../../../src/languages/go/release/versions.ts';
 import { folderWith, labs } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
 

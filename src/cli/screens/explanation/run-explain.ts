@@ -35,8 +35,8 @@ export async function runExplain(word: string | undefined, given: ExplainOptions
   const chosen = chooseRun(word, given);
   const { tokenOrFile: token, workspace } = chosen;
   const plannedRun = findRun(workspace.config.course, token, given.machine);
-  return withReuse({ jobs: 1, reuse: reuseFor(chosen.options) }, async ({ workers, usesCache, compile }) => {
-    const options = { ...chosen.options, compile, snapshot: snapshotOf(workspace.submission) };
+  return withReuse({ jobs: 1, reuse: reuseFor(chosen.options) }, async ({ workers, usesCache, askWorker }) => {
+    const options = { ...chosen.options, askWorker, snapshot: snapshotOf(workspace.submission) };
     const loaded = await loadCode([plannedRun], { ...options, looks: true }, workspace);
     const submission = loaded.withOwnVariables();
     const { limits } = workspace.config;

@@ -5,6 +5,7 @@ import { troubleIn } from '../../../base/machine-trouble.ts';
 import { isOutside, shownPath } from '../../../base/paths.ts';
 import { orNothing } from '../../../runner/submission/or-nothing.ts';
 import { unfinishedBuild } from '../../../runner/submission/unfinished-build.ts';
+import { howToGetGo, minorVersion, unsupportedGo } from '../release/versions.ts';
 import type { ListedPackage } from './go-test/go-list.ts';
 import { linuxOnly } from './linux-only.ts';
 import { isIn } from './module-file.ts';
@@ -13,7 +14,7 @@ import { ownColumn } from './own-column.ts';
 import { otherSignature } from './signatures/other-signature.ts';
 import type { CalledPackage } from './signatures/tester-calls.ts';
 import { goFiles } from './source-files.ts';
-import { howToGetGo, minorVersion, type Toolchain, unsupportedGo } from './toolchain.ts';
+import type { Toolchain } from './toolchain.ts';
 
 /** Of many errors the first ones are shown. */
 const LINES_MAX = 12;

@@ -6,6 +6,7 @@ import type { Sandbox } from '../../../base/sandbox/sandbox.ts';
 import { whileBuilding } from '../../../base/share-cores.ts';
 import { cacheFolder, digestOf, findCached, writeCached } from '../../../runner/submission/cache.ts';
 import { patchedLibrary } from '../patches/patched-library.ts';
+import { isTested } from '../release/versions.ts';
 import { GO_SETTINGS } from '../wasm/go-host.ts';
 import { commonModulesFolder, fetchCommonModules } from './common-modules.ts';
 import { compileGo } from './compile.ts';
@@ -22,7 +23,7 @@ import { usesHttp, usesSockets } from './network-use.ts';
 import { preparationTool } from './preparation-tool.ts';
 import { usesFiles } from './program-parts.ts';
 import { nativePackages, standardPackages, testPackages } from './standard-packages.ts';
-import { forPlainGo, isTested, RARE_COLLECTIONS, type Toolchain, withRoom } from './toolchain.ts';
+import { forPlainGo, RARE_COLLECTIONS, type Toolchain, withRoom } from './toolchain.ts';
 
 type Program = Pick<CompileRequest, 'target' | 'entry' | 'toolchain' | 'isInstrumented' | 'probed'>;
 

@@ -5,9 +5,10 @@ import { LabsError } from '../../../base/errors.ts';
 import { addToCachedFolder, openCachedFolder } from '../../../runner/submission/cache.ts';
 import { readSource } from '../../../runner/submission/glomers/find-programs.ts';
 import { directivesIn } from '../glomers/go-module.ts';
+import { minorVersion } from '../release/versions.ts';
 import { callGo } from './call-go.ts';
 import { type GoTarget, staffOf } from './go-target.ts';
-import { minorVersion, type Toolchain, withoutAddresses } from './toolchain.ts';
+import { type Toolchain, withoutAddresses } from './toolchain.ts';
 import { inWorkFolder } from './work-folder.ts';
 
 /** Modules that `labs` downloads by itself (docs/reference/go.md). A submission cannot make it ask for any other. */

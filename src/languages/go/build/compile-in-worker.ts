@@ -1,5 +1,5 @@
-import { type Answer, resultOf } from '../../../base/sandbox/sandboxed-script.ts';
-import type { WorkerSource } from '../../../runner/execution/idle-workers.ts';
+import { resultOf } from '../../../base/sandbox/sandboxed-script.ts';
+import type { AskWorker } from '../../../runner/submission/build-form.ts';
 import { compileGo } from './compile.ts';
 import type { Compiled, CompileRequest } from './compile-request.ts';
 
@@ -11,12 +11,10 @@ export interface CompileMessage {
 const MEMORY_MB = 1_024;
 
 /** Does the work of {@link compileGo} in a borrowed worker, or in this process if that worker fails. */
-export async function compileInWorker(workers: WorkerSource, request: CompileRequest): Promise<Compiled> {
+export async function compileInWorker(askWorker: AskWorker, request: CompileRequest): Promise<Compiled> {
   // A worker remembers the patched library of its toolchain.
   const key = `${request.toolchain.identity} ${request.libraryStem}`;
-  const worker = workers.take({ memoryMb: MEMORY_MB, script: 'compile-worker.cjs', key, code: '' });
-  const outcome = await worker.exchange<Answer>({ request, folder: process.cwd() } satisfies CompileMessage);
-  worker.close();
-  if ('death' in outcome || 'error' in outcome.message) return compileGo(request);
-  return resultOf(outcome.message) as Compiled;
+  const message: CompileMessage = { request, folder: process.cwd() };
+  const answer = await askWorker({ memoryMb: MEMORY_MB, script: 'compile-worker.cjs', key }, message);
+  return answer === undefined || 'error' in answer ? compileGo(request) : (resultOf(answer) as Compiled);
 }

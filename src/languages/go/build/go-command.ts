@@ -5,6 +5,7 @@ import { isAbsolute, join, resolve, sep } from 'node:path';
 import { machineTrouble } from '../../../base/machine-trouble.ts';
 import { watchProcess } from '../../../base/sandbox/process-tree.ts';
 import type { BuildPaths } from '../../../runner/submission/cached-build.ts';
+import { minorVersion } from '../release/versions.ts';
 import { exhaustedMachine } from './build-error.ts';
 import { callGo } from './call-go.ts';
 import type { Build } from './compile-request.ts';
@@ -17,7 +18,7 @@ import { listingFlags } from './instrument/listing.ts';
 import { isIn, withLocalImports } from './module-file.ts';
 import { nativeFlags, programFlags } from './native/native-build.ts';
 import { type Overlay, ownName } from './overlay.ts';
-import { linkerFlags, minorVersion, RARE_COLLECTIONS } from './toolchain.ts';
+import { linkerFlags, RARE_COLLECTIONS } from './toolchain.ts';
 
 /** The calls of the `go` command for one build. */
 export class GoCommand {

@@ -18,7 +18,7 @@ import { loadGo } from './load-go.ts';
 import { labPackageBundle, labPackageStub } from './own-lab/lab-package.ts';
 import { blameSignature, findSuspects, type Suspects } from './signatures/blame-signature.ts';
 import { calledPackages } from './signatures/tester-calls.ts';
-import { GO_SOURCES } from './source-files.ts';
+import { GO_SOURCE_RULES } from './source-files.ts';
 import { findToolchain } from './toolchain.ts';
 
 /** The place to start, if a lab's first functions are all still empty. A function that has moved is not. */
@@ -75,7 +75,7 @@ export const MIT_HANDOUT: SubmissionKind = {
 /** A folder in a hand-out of the course. */
 class GoSubmission implements Submission {
   readonly language = 'Go';
-  readonly sources = GO_SOURCES;
+  readonly sources = GO_SOURCE_RULES;
   readonly slowness = 2;
   readonly folder: string;
   readonly #labTree: LabTree;

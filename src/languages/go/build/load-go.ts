@@ -2,31 +2,20 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { LabsError } from '../../../base/errors.ts';
 import type { Sandbox } from '../../../base/sandbox/sandbox.ts';
+import type { BuildForm } from '../../../runner/submission/build-form.ts';
 import { digestOf } from '../../../runner/submission/cache.ts';
 import { type CachedBuild, cachedBuild } from '../../../runner/submission/cached-build.ts';
-import type { ProbedFile } from '../../../runner/submission/probed-file.ts';
+import { isTested } from '../release/versions.ts';
 import { folderSection } from '../wasm/files/folder-section.ts';
 import { buildDigest, buildModule } from './build-module.ts';
-import type { Compiled, CompileRequest } from './compile-request.ts';
+import { compileInWorker } from './compile-in-worker.ts';
 import { courseOf, folderOf, type GoTarget, isNative, isPlain, isTestTarget, type LabTree } from './go-target.ts';
 import { tracedFiles, traceSources } from './native/trace.ts';
 import { doesNotCompile, probeToolchain } from './probe.ts';
 import { usesFiles } from './program-parts.ts';
 import { COMPILED, sourceFiles } from './source-files.ts';
-import { findToolchain, forPlainGo, isTested, remembering } from './toolchain.ts';
+import { findToolchain, forPlainGo, remembering } from './toolchain.ts';
 import { unknownLayout, unknownPackages } from './unknown-packages.ts';
-
-/** The way in which a module is built. An untested Go gets no hooks. */
-export interface ModuleForm {
-  /** Do programs in Go get the hooks that the race detector needs? Their runs are the same either way. */
-  isInstrumented?: boolean | undefined;
-  /** True to take no earlier build from the cache. */
-  isAnew?: boolean | undefined;
-  /** The files with added prints, in either language. */
-  probed?: readonly ProbedFile[] | undefined;
-  /** Compiles Go without a sandbox. Absent: this process does. */
-  compile?: ((request: CompileRequest) => Promise<Compiled>) | undefined;
-}
 
 /** Every change of the code makes another module of some megabytes: the latest ones are kept, for replays. */
 const KEPT_MODULES = 4;
@@ -44,8 +33,9 @@ export async function loadGo(
   entry: string,
   sandbox?: Sandbox,
   onWait: (reason: string) => void = () => {},
-  form: ModuleForm = {},
+  form: BuildForm = {},
 ): Promise<CachedBuild> {
+  const { askWorker } = form;
   const installed = findToolchain();
   const toolchain = isPlain(target) ? forPlainGo(installed) : installed;
   const folder = target.kind === 'labs' ? requireLab(target, entry) : target.main;
@@ -79,7 +69,7 @@ export async function loadGo(
         { target, entry, toolchain: builder, isInstrumented, probed },
         sandbox,
         onWait,
-        form.compile,
+        askWorker && ((request) => compileInWorker(askWorker, request)),
       );
       return { ...built, code: Buffer.concat([Buffer.from(built.code, 'base64'), ...sections.map(folderSection)]) };
     } catch (error) {

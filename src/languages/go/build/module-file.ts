@@ -6,9 +6,10 @@ import { digestOf, LastAnswer } from '../../../runner/submission/cache.ts';
 import { stampOf } from '../../../runner/submission/folder-tree.ts';
 import { readSource } from '../../../runner/submission/glomers/find-programs.ts';
 import { directivesIn } from '../glomers/go-module.ts';
+import { isLater } from '../release/versions.ts';
 import { type GoTarget, isTestTarget } from './go-target.ts';
 import { goFiles } from './source-files.ts';
-import { isLater, type Toolchain } from './toolchain.ts';
+import type { Toolchain } from './toolchain.ts';
 
 /** The part of a `go.mod` that matters for the build. */
 export interface ModuleFile {

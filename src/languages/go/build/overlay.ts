@@ -4,6 +4,7 @@ import { join, relative, sep } from 'node:path';
 import { type ErrorPlace, LabsError } from '../../../base/errors.ts';
 import { type ProbedFile, withProbes } from '../../../runner/submission/probed-file.ts';
 import { patchedLibrary, withPatches } from '../patches/patched-library.ts';
+import { minorVersion } from '../release/versions.ts';
 import { closedModules } from './common-modules.ts';
 import type { Build } from './compile-request.ts';
 import { goSources } from './go-sources.ts';
@@ -15,7 +16,6 @@ import { MAKERS_FILE, makersFile } from './own-lab/makers-file.ts';
 import { partsOf, partsOfPrints, usesFiles } from './program-parts.ts';
 import { runTool } from './run-tool.ts';
 import { goFiles } from './source-files.ts';
-import { minorVersion } from './toolchain.ts';
 
 /** Packages of the course that ours replace, and what stays of them. */
 const REPLACED: Readonly<Record<string, string>> = { labrpc: '', labgob: '', tester1: 'persister.go', kvtest1: '' };

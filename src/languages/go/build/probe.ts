@@ -6,12 +6,13 @@ import type { Sandbox } from '../../../base/sandbox/sandbox.ts';
 import type { BootConfig, NodeEvent } from '../../../harness/nodes/protocol.ts';
 import { World } from '../../../harness/world.ts';
 import { findCached, writeCached } from '../../../runner/submission/cache.ts';
+import { unsupportedGo } from '../release/versions.ts';
 import { JobFiles } from '../wasm/files/job-files.ts';
 import { GoHost } from '../wasm/go-host.ts';
 import { buildDigest, buildModule } from './build-module.ts';
 import type { GoTarget } from './go-target.ts';
 import { runGo } from './run-go.ts';
-import { type Toolchain, unsupportedGo } from './toolchain.ts';
+import type { Toolchain } from './toolchain.ts';
 import { inWorkFolder } from './work-folder.ts';
 
 export interface ProbeOptions {

@@ -1,8 +1,9 @@
 import { execFile } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
+import { unsupportedGo } from '../release/versions.ts';
 import { exhaustedMachine } from './build-error.ts';
-import { FEW_THREADS, type Toolchain, unsupportedGo } from './toolchain.ts';
+import { FEW_THREADS, type Toolchain } from './toolchain.ts';
 
 const LINES_MAX = 6;
 

@@ -7,6 +7,7 @@ import { troubleIn } from '../../../base/machine-trouble.ts';
 import { orElse } from '../../../base/or-else.ts';
 import { readCached } from '../../../runner/submission/cache.ts';
 import { unfinishedBuild } from '../../../runner/submission/unfinished-build.ts';
+import { isTested, unsupportedGo } from '../release/versions.ts';
 import { nodeFiles } from '../wasm/files/node-files.ts';
 import { GoClock } from '../wasm/go-clock.ts';
 import { GoInstance } from '../wasm/go-instance.ts';
@@ -14,7 +15,7 @@ import { GoTimers } from '../wasm/go-timers.ts';
 import { JS_GLOBAL } from '../wasm/js-global.ts';
 import { type JsTable, type JsValue, JsValues, table } from '../wasm/js-values.ts';
 import { compileModule, type WasmModule } from '../wasm/web-assembly.ts';
-import { FEW_THREADS, folderForPrograms, isTested, type Toolchain, unsupportedGo } from './toolchain.ts';
+import { FEW_THREADS, folderForPrograms, type Toolchain } from './toolchain.ts';
 import { inWorkFolderSync } from './work-folder.ts';
 
 /** The fields that `src/languages/go/guest/prepare` reads. */

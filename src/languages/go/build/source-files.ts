@@ -5,7 +5,7 @@ import type { SourceRules } from '../../../runner/submission/snapshot.ts';
 /** The names in a package's folder that Go takes notice of. */
 export const COMPILED = /^[^._].*\.(go|mod|[sScmhfF]|sx|cc|[ch](pp|xx)|hh|for|f90|swig(cxx)?|syso)$/;
 
-export const GO_SOURCES: SourceRules = {
+export const GO_SOURCE_RULES: SourceRules = {
   names: new RegExp(`${COMPILED.source}|^(go\\.sum|go\\.work|modules\\.txt)$`),
   embedMark: '//go:embed',
   hasData: true,

@@ -8,6 +8,7 @@ import { realPath } from '../../../base/paths.ts';
 import { digestOf, writableFolder } from '../../../runner/submission/cache.ts';
 import { readSource } from '../../../runner/submission/glomers/find-programs.ts';
 import { GROUPS, markUsed } from '../../../runner/submission/prune-cache.ts';
+import type { CarriedModules } from '../../handouts.ts';
 import { directivesIn, folderWith, localModules } from '../glomers/go-module.ts';
 import { exhaustedMachine } from './build-error.ts';
 import { callGo } from './call-go.ts';
@@ -67,10 +68,7 @@ export async function staffModules(
  *
  * @param packages the folders of the tests that will run, relative to the top.
  */
-export async function modulesToCarry(
-  top: string,
-  packages: readonly string[],
-): Promise<{ files: Map<string, Buffer>; complaints: string[] }> {
+export async function modulesToCarry(top: string, packages: readonly string[]): Promise<CarriedModules> {
   const roots = packages.flatMap((folder) => folderWith('go.mod', join(top, folder), top) ?? []);
   const [files, complaints] = [new Map<string, Buffer>(), [] as string[]];
   for (const root of new Set(roots)) {

@@ -6,12 +6,12 @@ import { GoStackMap } from '../build/go-stack-map.ts';
 import { findLabTree } from '../build/go-target.ts';
 import { notesOnIgnoredSettings } from '../build/ignored-settings.ts';
 import { loadGo } from '../build/load-go.ts';
-import { GO_SOURCES } from '../build/source-files.ts';
+import { GO_SOURCE_RULES } from '../build/source-files.ts';
 import { folderWith, moduleName, moduleOf } from './go-module.ts';
 
 export const GO_PROGRAMS: MaelstromPrograms = {
   name: 'Go',
-  sources: GO_SOURCES,
+  sources: GO_SOURCE_RULES,
   slowness: 2,
   wording: { hasGoNames: false, advise },
   extension: /\.go$/,

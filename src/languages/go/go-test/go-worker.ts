@@ -1,6 +1,7 @@
 /** A worker process for trusted code. It runs one test binary after the other. */
 
 import { Worker } from 'node:worker_threads';
+import type { MemoryNote } from '../../../runner/execution/idle-workers.ts';
 import { PROGRESS, PROGRESS_WORDS } from '../../../runner/execution/messages.ts';
 import { reportTrouble } from '../../../runner/execution/worker-process.ts';
 import { readCached } from '../../../runner/submission/cache.ts';
@@ -33,7 +34,8 @@ process.on('SIGINT', () => {});
 
 function tell(message: FromGoWorker): Promise<GoOn> {
   progress[PROGRESS.isRunning] = 0;
-  process.send?.(message);
+  const note: MemoryNote = { holdsMemory: message.end === undefined || message.end.end === 'out-of-memory' };
+  process.send?.({ ...message, ...note });
   return new Promise((resolve) => {
     goOn = resolve;
   });

@@ -2,21 +2,11 @@ import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { filesBelow } from '../../../base/files-below.ts';
 import { isVendored } from '../../../base/is-vendored.ts';
+import { dotNamesIn, isDotFile, isOfTools } from '../../../runner/submission/dot-names.ts';
 
-/** The names of version control, editors, macOS and `labs`. They must not turn a handout into another one. */
-const OF_TOOLS = /^\.(git.*|hg.*|svn|idea|vscode|labs|labs-keep|DS_Store|[_#].*|.*\.sw[a-p]|.*~)$/;
 /** These often hold passwords, and student code can read whatever a test can. */
 const PRIVATE = /^\.(env.*|netrc|npmrc|ssh|aws|secrets?)$/;
 const NAME_IN_STRING = /(?<=["`/])\.[^"`/\s]+(?=["`/])/g;
-
-/** Tells whether a path with slashes has a name that begins with a dot, other than inside `testdata`. */
-export function isDotFile(path: string): boolean {
-  return dotNamesIn(path).length > 0;
-}
-
-export function isOfTools(path: string): boolean {
-  return dotNamesIn(path).some((name) => OF_TOOLS.test(name));
-}
 
 /**
  * The dot files of a handout that a test may read: those in a package with tests or below it, and those whose names are in a
@@ -33,11 +23,4 @@ export function dotFilesOfTests(top: string): string[] {
     const isBesideTests = tested.some((folder) => folder === '.' || path.startsWith(`${folder}/`));
     return dotNamesIn(path).every((name) => named.has(name) || (isBesideTests && !PRIVATE.test(name)));
   });
-}
-
-function dotNamesIn(path: string): string[] {
-  return path
-    .replace(/(^|\/)testdata\/.*/, '')
-    .split('/')
-    .filter((name) => name.startsWith('.'));
 }

@@ -7,7 +7,7 @@ import type { LabEntry } from '../../../testkit/lab-test/lab-entry.ts';
 import { GO_WORDING } from '../build/advise.ts';
 import { MIT_HANDOUT } from '../build/go-submission.ts';
 import { notesOnIgnoredSettings } from '../build/ignored-settings.ts';
-import { GO_SOURCES } from '../build/source-files.ts';
+import { GO_SOURCE_RULES } from '../build/source-files.ts';
 import { findToolchain } from '../build/toolchain.ts';
 import { layOver } from './lay-over.ts';
 import { originalsBundle } from './originals-bundle.ts';
@@ -29,7 +29,7 @@ export const HANDOUT: SubmissionKind = {
 /** Code in Go that only a handout's own tests judge. */
 class HandoutSubmission implements Submission {
   readonly language = 'Go';
-  readonly sources = GO_SOURCES;
+  readonly sources = GO_SOURCE_RULES;
   readonly courseId = HANDOUT_COURSE;
   readonly slowness = 2;
   readonly folder: string;

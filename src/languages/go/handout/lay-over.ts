@@ -6,10 +6,10 @@ import { matchesGlobs } from '../../../base/globs.ts';
 import { realPath, shownPath } from '../../../base/paths.ts';
 import { temporaryFolder } from '../../../base/temporary-folder.ts';
 import { digestOf } from '../../../runner/submission/cache.ts';
+import { placeholdersBelow } from '../../../runner/submission/empty-folders.ts';
 import { privateFolderOf } from '../../../runner/submission/private-folder.ts';
 import type { Places } from '../../../runner/submission/submission.ts';
 import { CARRIED_MODULES } from '../build/staff-modules.ts';
-import { placeholdersBelow } from './empty-folders.ts';
 
 type Handout = NonNullable<Places['handout']>;
 

@@ -5,24 +5,17 @@ import { listNames } from '../../../base/first-names.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import { orElse } from '../../../base/or-else.ts';
 import { remembered } from '../../../base/remembered.ts';
+import type { ListedTest } from '../../../runner/config/handout-reader.ts';
 import type { Original } from '../../../testkit/lab-test/original.ts';
 import { compiledFiles, type GoFile, type TestBuild } from './compiled-files.ts';
 import { LAB } from './student-globs.ts';
 
-/** A test function, before it has a part. */
-export interface ListedTest extends Pick<Original, 'package' | 'name' | 'digest'> {
-  /** Relative to the top of the handout. */
-  file: string;
-  /** Present if it does not run unless it is asked for, or not at all. */
-  leftOut?: keyof typeof LEFT_OUT;
-}
-
 /** The reasons for which a test is left out. */
-const LEFT_OUT = {
+const LEFT_OUT: Record<NonNullable<ListedTest['leftOut']>, string> = {
   constraints: 'their build constraints exclude them on Linux',
   library: 'they test MIT’s own code, and run only if the config gives them points',
   plugins: 'they build Go plugins, and run only if you name the part mr',
-} as const;
+};
 
 const NAMES_MAX = 10;
 

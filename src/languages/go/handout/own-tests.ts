@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { groupsOf } from '../../../base/group-by.ts';
 import { type Course, originalCourse, withPolicy } from '../../../labs/courses/course.ts';
+import type { ListedTest } from '../../../runner/config/handout-reader.ts';
 import type { LoadedConfig } from '../../../runner/config/load-config.ts';
 import { requiredPoints } from '../../../runner/config/resolve-config.ts';
 import { isPortOf, type LabTest, type OriginalTest, partOf, repeatsTest } from '../../../testkit/lab-test/lab-test.ts';
@@ -12,7 +13,7 @@ import { rootOf } from '../build/go-test/go-package.ts';
 import { misfitOf } from '../build/signatures/misfit.ts';
 import { goFiles } from '../build/source-files.ts';
 import { folderWith } from '../glomers/go-module.ts';
-import { glanceAtTests, isBuilt, type ListedTest, listTests, nameTests, partInName, usualPart } from './list-tests.ts';
+import { glanceAtTests, isBuilt, listTests, nameTests, partInName, usualPart } from './list-tests.ts';
 import { settingsOf } from './resolve-handout.ts';
 import { testBuild } from './test-build.ts';
 

@@ -3,28 +3,14 @@ import { LabsError } from '../../../base/errors.ts';
 import { uniqueBy } from '../../../base/group-by.ts';
 import { shownPath } from '../../../base/paths.ts';
 import { suggest } from '../../../base/suggest.ts';
-import { type Course, originalCourse } from '../../../labs/courses/course.ts';
-import {
-  listProblems,
-  type Problem,
-  type ResolvedConfig,
-  requiredPoints,
-} from '../../../runner/config/resolve-config.ts';
+import { originalCourse } from '../../../labs/courses/course.ts';
+import type { ListedTest, ResolvedHandout } from '../../../runner/config/handout-reader.ts';
+import { listProblems, type Problem, requiredPoints } from '../../../runner/config/resolve-config.ts';
 import type { Config } from '../../../runner/config/schema.ts';
 import { partOf } from '../../../testkit/lab-test/lab-test.ts';
 import { functionOf, type Original } from '../../../testkit/lab-test/original.ts';
 import type { TestBuild } from './compiled-files.ts';
-import { isBuilt, type ListedTest, listTests, nameTests, usualPart } from './list-tests.ts';
-
-export interface ResolvedHandout extends ResolvedConfig {
-  folder: string;
-  course: Course;
-  originals: Original[];
-  /** The files with hidden tests, relative to the folder. */
-  hiddenFiles: string[];
-  /** The tests that a run of all parts leaves out. */
-  leftOut: ListedTest[];
-}
+import { isBuilt, listTests, nameTests, usualPart } from './list-tests.ts';
 
 /** The place of a test in the config. */
 interface Placed {

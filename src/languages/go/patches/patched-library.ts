@@ -1,4 +1,5 @@
-import { isTested, type Toolchain, unsupportedGo } from '../build/toolchain.ts';
+import type { Toolchain } from '../build/toolchain.ts';
+import { isTested, unsupportedGo } from '../release/versions.ts';
 import { GoLibrary, PatchMismatch } from './go-library.ts';
 import { PATCHES, type Patch } from './patches.ts';
 

@@ -2,9 +2,10 @@
  * The npm packages that a course offers. They travel as one archive: into a run folder, through a queue, and in an autograder. So
  * only the staff's computer runs npm, and only for the staff's own list.
  */
+
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { join, relative, sep } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { createSync, extractSync } from 'tar';
 import { LabsError } from '../../../base/errors.ts';
@@ -14,7 +15,7 @@ import { printNotes } from '../../../base/print-notes.ts';
 import { shellWord } from '../../../base/shell-word.ts';
 import { temporaryFolder } from '../../../base/temporary-folder.ts';
 import { asSettings, readSettings, type Settings } from '../../../runner/config/read-settings.ts';
-import { OUR_PACKAGES } from './npm-packages.ts';
+import { OUR_PACKAGES, packageOf } from './npm-packages.ts';
 
 /** The name of the archive in an autograder. */
 export const PACKAGES_ARCHIVE = 'packages.tgz';
@@ -63,6 +64,24 @@ export function unpackPackages(archive: Buffer, folder: string = temporaryFolder
     rmSync(join(folder, 'node_modules'), { recursive: true, force: true });
     renameSync(join(draft, 'node_modules'), join(folder, 'node_modules'));
     return realPath(folder);
+  } finally {
+    rmSync(draft, { recursive: true, force: true });
+  }
+}
+
+/** The packages in a folder that an archive changes or lacks. One that the staff have written may change without a new version. */
+export function changedPackages(folder: string, archive: Buffer): string[] {
+  const before = join(folder, 'node_modules');
+  if (!existsSync(before)) return [];
+  const files = readdirSync(before, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map(({ parentPath, name }) => relative(before, join(parentPath, name)).replaceAll(sep, '/'));
+  const draft = mkdtempSync(join(folder, 'packages.tmp-'));
+  try {
+    const after = join(unpackPackages(archive, draft), 'node_modules');
+    const differs = (file: string) =>
+      !existsSync(join(after, file)) || !readFileSync(join(after, file)).equals(readFileSync(join(before, file)));
+    return [...new Set(files.filter(differs).map(packageOf))].sort();
   } finally {
     rmSync(draft, { recursive: true, force: true });
   }

@@ -3,11 +3,11 @@ import { folderAround, SCRIPT } from '../../../runner/submission/glomers/find-pr
 import type { MaelstromPrograms } from '../../language-support.ts';
 import { hiddenSourceNotes } from './hidden-sources.ts';
 import { readTsconfig } from './tsconfig.ts';
-import { MODULES, SCRIPT_SOURCES, TypeScriptSubmission } from './typescript-submission.ts';
+import { MODULES, SCRIPT_SOURCE_RULES, TypeScriptSubmission } from './typescript-submission.ts';
 
 export const SCRIPTS: MaelstromPrograms = {
   name: 'JavaScript',
-  sources: SCRIPT_SOURCES,
+  sources: SCRIPT_SOURCE_RULES,
   slowness: 1,
   extension: SCRIPT,
   // The module of a lab exports the functions that make its servers.

@@ -99,7 +99,7 @@ const EMPTY_METHODS: Readonly<Record<string, RegExp>> = {
   'raft/snapshots/': /^[ \t]*(snapshot)\([^()]+\)[^{}()]*\{\s*\}/m,
 };
 
-export const SCRIPT_SOURCES: SourceRules = { names: /\.([cm]?[jt]sx?|json)$/ };
+export const SCRIPT_SOURCE_RULES: SourceRules = { names: /\.([cm]?[jt]sx?|json)$/ };
 
 export const MODULES: SubmissionKind = {
   signsOf: (labs) => labs.flatMap(({ name }) => usualPlaces(name).map((place): Sign => [place, name])),
@@ -115,7 +115,7 @@ export const MODULES: SubmissionKind = {
 /** A folder with one module per lab. */
 export class TypeScriptSubmission implements Submission {
   readonly language = 'TypeScript';
-  readonly sources = SCRIPT_SOURCES;
+  readonly sources = SCRIPT_SOURCE_RULES;
   readonly courseId = undefined;
   readonly slowness = 1;
   readonly goVersion = undefined;

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { realPath } from '../../../base/paths.ts';
-import { type LabTree, labFolders } from '../../../languages/go/build/go-target.ts';
+import type { MitHandout } from '../../../languages/handouts.ts';
 import { LAB_ENTRIES } from '../../../runner/submission/lab-entries.ts';
 import { orNothing } from '../../../runner/submission/or-nothing.ts';
 import { SCENARIO_SUFFIX } from '../../../testkit/lab-test/user-scenario.ts';
@@ -20,9 +20,11 @@ export const SCENARIO_FOLDERS: readonly string[] = [
  *
  * @param homes further folders, which need not have code.
  */
-export function findScenarioFiles(code: string | LabTree, homes: readonly string[]): string[] {
+export function findScenarioFiles(code: string | MitHandout, homes: readonly string[]): string[] {
   const ofCode =
-    typeof code === 'string' ? filesIn(code, SCENARIO_FOLDERS) : filesIn(code.root, ['scenarios', ...labFolders(code)]);
+    typeof code === 'string'
+      ? filesIn(code, SCENARIO_FOLDERS)
+      : filesIn(code.root, ['scenarios', ...code.labFolders()]);
   const above = typeof code !== 'string' && basename(code.root) === 'src' ? [dirname(code.root)] : [];
   const all = [...ofCode, ...[...above, ...homes].flatMap((home) => filesIn(home, ['scenarios']))];
   // Other tools use the same suffix.

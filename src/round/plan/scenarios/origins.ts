@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { foldersAbove } from '../../../base/folders-above.ts';
 import { isOutside, realPath } from '../../../base/paths.ts';
-import { findLabTree } from '../../../languages/go/build/go-target.ts';
+import { HANDOUTS } from '../../../languages/list.ts';
 import { type CodeOptions, type PlanCommand, type ScenarioOrigins, wantsSandbox } from '../options.ts';
 import type { Confinement } from './run-steps.ts';
 
@@ -55,7 +55,7 @@ function checkoutOf(place: string): string {
 
 /** Whoever wrote a package has the whole handout, and whoever wrote `src` has the folder around it. */
 export function topOfCode(place: string): string {
-  const root = findLabTree(place)?.root;
+  const root = HANDOUTS.findMit(place)?.root;
   // The search also finds the staff's own handout beside a folder of submissions.
   const code = root !== undefined && liesIn(root, place) ? root : resolve(place);
   return basename(code) === 'src' ? dirname(code) : code;

@@ -4,12 +4,12 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import { EDITION } from '../../../../src/base/edition.ts';
 import { whyNoNativeMachine } from '../../../../src/languages/go/build/go-test/machines.ts';
 import { findRun } from '../../../../src/round/find-run.ts';
-import { loadConfig } from '../../../../src/runner/config/load-config.ts';
 import { labs } from '../../../cli/in-process.ts';
 import { HAS_TERMINAL, smallTerminal } from '../../../cli/in-terminal.ts';
 import { folderWith, reportedRuns } from '../../../cli/labs.ts';
 import { gradesIn } from '../../../example-class.ts';
 import { hasGo } from '../../../go/has-go.ts';
+import { loadHandoutConfig } from '../../../handout-config.ts';
 import { useOwnCache } from '../../../own-cache.ts';
 
 useOwnCache();
@@ -75,7 +75,7 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('a handout’s o
   });
 
   test('offer the other machine where that of a token is absent', ({ onTestFinished }) => {
-    const { course } = loadConfig(cwd);
+    const { course } = loadHandoutConfig(cwd);
     const { platform } = process;
     onTestFinished(() => void Object.defineProperty(process, 'platform', { value: platform }));
     Object.defineProperty(process, 'platform', { value: 'darwin' });

@@ -2,7 +2,7 @@ import { appendFileSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { Originals } from '../../../../src/languages/go/build/go-test/originals.ts';
-import { GO_SOURCES } from '../../../../src/languages/go/build/source-files.ts';
+import { GO_SOURCE_RULES } from '../../../../src/languages/go/build/source-files.ts';
 import { OriginalRunner } from '../../../../src/languages/go/go-test/original-runner.ts';
 import { IdleWorkers, type WorkerSource } from '../../../../src/runner/execution/idle-workers.ts';
 import { codeDigest } from '../../../../src/runner/submission/cached-build.ts';
@@ -25,7 +25,7 @@ describe.skipIf(!hasGo())('a handout’s own test', () => {
   let top = '';
   let originals: Originals;
   const build = () =>
-    Originals.build({ top, folder: '.', looks: true, defersHooks: true, snapshot: new Snapshot(top, GO_SOURCES) });
+    Originals.build({ top, folder: '.', looks: true, defersHooks: true, snapshot: new Snapshot(top, GO_SOURCE_RULES) });
   beforeAll(async () => {
     top = folderWith({ 'go.mod': 'module it\n', 'it_test.go': TESTS });
     originals = await build();

@@ -5,7 +5,7 @@ import { BuildBudget } from '../../../../src/class/executors/build-budget.ts';
 import { makeClassDocument } from '../../../../src/class/grades/make-class-document.ts';
 import { ClassResults } from '../../../../src/class/record/class-results.ts';
 import { unitsOf } from '../../../../src/class/record/units.ts';
-import { unsupportedGo } from '../../../../src/languages/go/build/toolchain.ts';
+import { unsupportedGo } from '../../../../src/languages/go/release/versions.ts';
 import { blameHarness } from '../../../../src/runner/execution/machine-errors.ts';
 import { unbuiltRun } from '../../../../src/runner/execution/unbuilt-run.ts';
 import { unfinishedBuild } from '../../../../src/runner/submission/unfinished-build.ts';

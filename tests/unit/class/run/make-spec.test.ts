@@ -6,6 +6,7 @@ import { RunFolder } from '../../../../src/class/run/run-folder.ts';
 import { lowerLimitsNote } from '../../../../src/cli/screens/round/report-notes.ts';
 import { loadConfig } from '../../../../src/runner/config/load-config.ts';
 import { folderWith } from '../../../cli/labs.ts';
+import { loadHandoutConfig } from '../../../handout-config.ts';
 
 it('the runs of a part share its CPU time, and each has enough for a correct submission', () => {
   const config = loadConfig(packagePath());
@@ -89,7 +90,7 @@ it.each([
     'handout/kv/kv_test.go':
       'package kv\nimport "testing"\nfunc TestPut(t *testing.T) {}\nfunc TestSecret(t *testing.T) {}\n',
   });
-  expect(makeSpec({ config: loadConfig(folder), parts: [], host: 'process', secret: undefined }).withheld).toEqual(
-    withheld,
-  );
+  expect(
+    makeSpec({ config: loadHandoutConfig(folder), parts: [], host: 'process', secret: undefined }).withheld,
+  ).toEqual(withheld);
 });

@@ -5,10 +5,11 @@ import { matchesGlobs } from '../../../../src/base/globs.ts';
 import { packagePath } from '../../../../src/base/package-path.ts';
 import { COURSES } from '../../../../src/labs/courses/registry.ts';
 import { describeLeftOut } from '../../../../src/languages/go/handout/list-tests.ts';
-import { type ConfigRequest, loadConfig, usualParts } from '../../../../src/runner/config/load-config.ts';
+import { type ConfigRequest, usualParts } from '../../../../src/runner/config/load-config.ts';
 import { expandParts } from '../../../../src/runner/config/names.ts';
 import { parseToken, tokenOf } from '../../../../src/runner/execution/token.ts';
 import { folderWith } from '../../../cli/labs.ts';
+import { loadHandoutConfig } from '../../../handout-config.ts';
 
 const tests = (...names: string[]) =>
   `package p\n\nimport "testing"\n\n${names.map((name) => `func ${name}(t *testing.T) {}\n`).join('')}`;
@@ -23,7 +24,7 @@ const FILES = {
 
 function load(config: object, files: Record<string, string> = FILES, request: ConfigRequest = {}) {
   const text = JSON.stringify({ version: 1, handout: '.', ...config });
-  return loadConfig(folderWith({ ...files, 'grading.config.json': text }), request);
+  return loadHandoutConfig(folderWith({ ...files, 'grading.config.json': text }), request);
 }
 
 const pointsOf = (...given: Parameters<typeof load>) =>
@@ -32,13 +33,13 @@ const pointsOf = (...given: Parameters<typeof load>) =>
 test('inside the handout, the code to test is the handout’s own', () => {
   const config = JSON.stringify({ version: 1, handout: 'lab' });
   const top = folderWith({ 'lab/kv/kv_test.go': tests('TestBasic'), 'grading.config.json': config });
-  expect(loadConfig(join(top, 'lab', 'kv')).submissionFolder).toBe(join(top, 'lab'));
-  expect(loadConfig(top).submissionFolder).toBe(top);
+  expect(loadHandoutConfig(join(top, 'lab', 'kv')).submissionFolder).toBe(join(top, 'lab'));
+  expect(loadHandoutConfig(top).submissionFolder).toBe(top);
 });
 
 test('the examples in the config of labs itself change no points, and reach no other folder', () => {
   for (const request of [...COURSES.map(({ id }) => ({ course: id })), { handout: folderWith(FILES) }]) {
-    const [ours, usual] = [loadConfig(packagePath(), request), loadConfig(folderWith({}), request)];
+    const [ours, usual] = [loadHandoutConfig(packagePath(), request), loadHandoutConfig(folderWith({}), request)];
     expect([ours.parts, ours.warnings]).toEqual([usual.parts, []]);
     expect(usual.ci.parts).toBeUndefined();
   }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { untestedGoNote } from '../../../../src/round/plan/seeking-races.ts';
 import { schedule } from '../../../../src/runner/execution/schedule/schedule.ts';
-import { untestedGoNote } from '../../../../src/runner/execution/seeking-races.ts';
 import { COURSE_NAMES, nameOf, OURS, originals, PIPE, playAll, runWith, SEARCHING, TERMINAL } from './scheduled.ts';
 
 const FIRST_ROUND = COURSE_NAMES.map((name) => `${name} 1`);

@@ -2,6 +2,8 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { packagePath } from '../../../../src/base/package-path.ts';
 import { NETWORK_PATCHES, TEST_PATCHES } from '../../../../src/languages/go/build/go-test/test-patches.ts';
+import { GoLibrary } from '../../../../src/languages/go/patches/go-library.ts';
+import { PATCHES } from '../../../../src/languages/go/patches/patches.ts';
 import {
   howToGetGo,
   isLater,
@@ -9,9 +11,7 @@ import {
   isTooOld,
   NEWEST_GO,
   releaseOf,
-} from '../../../../src/languages/go/build/toolchain.ts';
-import { GoLibrary } from '../../../../src/languages/go/patches/go-library.ts';
-import { PATCHES } from '../../../../src/languages/go/patches/patches.ts';
+} from '../../../../src/languages/go/release/versions.ts';
 import { folderWith } from '../../../cli/labs.ts';
 
 it.each([

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
 import { packagePath } from '../../../../src/base/package-path.ts';
-import { NEWEST_GO } from '../../../../src/languages/go/build/toolchain.ts';
+import { NEWEST_GO } from '../../../../src/languages/go/release/versions.ts';
 import { folderWith } from '../../../cli/labs.ts';
 
 /** A `go` that only answers `go env`, and pretends to switch to any release unless it is offline. */

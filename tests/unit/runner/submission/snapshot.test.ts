@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { realPath } from '../../../../src/base/paths.ts';
 import { buildPaths } from '../../../../src/languages/go/build/go-command.ts';
 import { watchModule } from '../../../../src/languages/go/build/module-outline.ts';
-import { GO_SOURCES } from '../../../../src/languages/go/build/source-files.ts';
+import { GO_SOURCE_RULES } from '../../../../src/languages/go/build/source-files.ts';
 import { removeOlder } from '../../../../src/runner/submission/prune-cache.ts';
 import { Snapshot } from '../../../../src/runner/submission/snapshot.ts';
 import { folderWith } from '../../../cli/labs.ts';
@@ -20,7 +20,7 @@ const FILES = {
 
 function opened() {
   const top = join(realPath(folderWith(FILES)), 'src');
-  const snapshot = new Snapshot(top, GO_SOURCES);
+  const snapshot = new Snapshot(top, GO_SOURCE_RULES);
   /** What a build sees that reads a file just after a save. */
   const seen = (file: string, save = () => {}, undo = () => {}) => {
     const read = (path) => (existsSync(path) ? readFileSync(path, 'utf8') : 'nothing');

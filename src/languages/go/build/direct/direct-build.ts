@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { known } from '../../../../base/assert.ts';
 import { digestOf, LastAnswer } from '../../../../runner/submission/cache.ts';
 import { type BuildPaths, stateOf } from '../../../../runner/submission/cached-build.ts';
+import { isTested } from '../../release/versions.ts';
 import type { Build } from '../compile-request.ts';
 import { isNative, isPlain, needsVet } from '../go-target.ts';
 import type { ListedPackage } from '../go-test/go-list.ts';
@@ -11,7 +12,6 @@ import { fileOutline, headOf, moduleOutline, watchModule } from '../module-outli
 import { tracedFiles } from '../native/trace.ts';
 import { runTool } from '../run-tool.ts';
 import { goFiles } from '../source-files.ts';
-import { isTested } from '../toolchain.ts';
 import { type BuildPlan, importPathOf, linkedPackages, planOf, sourceDigest } from './build-plan.ts';
 import { GoTools, ToolComplaint, type ToolSetting } from './go-tools.ts';
 

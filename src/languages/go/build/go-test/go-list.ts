@@ -6,8 +6,9 @@ import { isOutside } from '../../../../base/paths.ts';
 import { LastAnswer } from '../../../../runner/submission/cache.ts';
 import { readSource } from '../../../../runner/submission/glomers/find-programs.ts';
 import { moduleName } from '../../glomers/go-module.ts';
+import { OLDEST_GO } from '../../release/versions.ts';
 import { moduleOutline, watchModule } from '../module-outline.ts';
-import { FEW_THREADS, findToolchain, OLDEST_GO, remembering, type Toolchain } from '../toolchain.ts';
+import { FEW_THREADS, findToolchain, remembering, type Toolchain } from '../toolchain.ts';
 import { inWorkFolderSync } from '../work-folder.ts';
 
 /** Every kind of file that Go compiles (`go help list`). */

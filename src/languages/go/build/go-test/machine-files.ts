@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
-import { PLACEHOLDER } from '../../handout/empty-folders.ts';
+import { PLACEHOLDER } from '../../../../runner/submission/empty-folders.ts';
 
 /** A module as the simulated machine shows it. */
 export interface ShownModule {

@@ -2,9 +2,11 @@ import { LabsError } from '../../../../base/errors.ts';
 import { findSandbox } from '../../../../base/sandbox/find-sandbox.ts';
 import type { Config } from '../../../../runner/config/schema.ts';
 import type { MachineName } from '../../../../testkit/lab-test/original.ts';
+import type { MachineNeeds } from '../../../handouts.ts';
+import { OLDEST_GO } from '../../release/versions.ts';
 import { hasCCompiler } from '../native/native-build.ts';
 import { probeHost } from '../native/probe-host.ts';
-import { findToolchain, OLDEST_GO } from '../toolchain.ts';
+import { findToolchain } from '../toolchain.ts';
 
 export type { MachineName };
 
@@ -25,12 +27,6 @@ function whyUnsupported(): string | undefined {
   }
 }
 
-interface Circumstances {
-  isSandboxed?: boolean;
-  /** Is told what this Linux lacks, if only that rules out the native machine. */
-  onLack?(lack: string): void;
-}
-
 /**
  * The machine that the option names, or else `LABS_MACHINE`, or else the config, or else the native one where it exists. This
  * computer may lack a machine that is named, which matters only to a command that runs tests here.
@@ -40,7 +36,7 @@ interface Circumstances {
 export function wantedMachine(
   asked?: string,
   { machine, race }: Pick<Config, 'machine' | 'race'> = {},
-  { isSandboxed = false, onLack }: Circumstances = {},
+  { isSandboxed = false, onLack }: MachineNeeds = {},
 ): MachineName {
   const name = asked ?? (process.env.LABS_MACHINE || machine);
   if (name === undefined) {

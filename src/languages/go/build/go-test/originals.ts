@@ -3,6 +3,7 @@ import { join, normalize, posix, relative, sep } from 'node:path';
 import { isLabsError, LabsError } from '../../../../base/errors.ts';
 import { filesBelow } from '../../../../base/files-below.ts';
 import { confinesNativeCode, type Sandbox } from '../../../../base/sandbox/sandbox.ts';
+import type { BuildForm } from '../../../../runner/submission/build-form.ts';
 import { digestOf } from '../../../../runner/submission/cache.ts';
 import { type CachedBuild, codeDigest } from '../../../../runner/submission/cached-build.ts';
 import { readSource } from '../../../../runner/submission/glomers/find-programs.ts';
@@ -13,13 +14,13 @@ import { dotFilesOfTests } from '../../handout/dot-files.ts';
 import { heldFiles } from '../../handout/held-files.ts';
 import { GoStackMap } from '../go-stack-map.ts';
 import type { OriginalsTarget } from '../go-target.ts';
-import { loadGo, type ModuleForm } from '../load-go.ts';
+import { loadGo } from '../load-go.ts';
 import { staffModules } from '../staff-modules.ts';
 import { isData, realPathOf, type ShownModule } from './machine-files.ts';
 import type { MachineName } from './machines.ts';
 import { type FindProgram, type FoundProgram, namedPlugins, namedPrograms, testPrograms } from './test-programs.ts';
 
-export interface OriginalsRequest extends Omit<ModuleForm, 'isInstrumented'> {
+export interface OriginalsRequest extends Omit<BuildForm, 'isInstrumented'> {
   /** The hand-out with the student's files in it. It has to stay while tests run. */
   top: string;
   /** The package, relative to the top. */
@@ -328,7 +329,7 @@ async function compile(request: Located, source: string, binary: OriginalsTarget
   try {
     return await loadGo(target, `${request.traced ? 'traced' : 'originals'} ${binary} ${main}`, sandbox, onWait, {
       isInstrumented: isRace || (looks && !lacksHooks(request)),
-      compile: request.compile,
+      askWorker: request.askWorker,
       isAnew,
       probed: request.probed,
     });

@@ -1,9 +1,10 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { OLDEST_GO } from '../../release/versions.ts';
 import { usualVetFlags } from '../go-test/go-vet.ts';
 import { libraryOverlay } from '../overlay.ts';
 import { runGo } from '../run-go.ts';
-import { OLDEST_GO, type Toolchain } from '../toolchain.ts';
+import type { Toolchain } from '../toolchain.ts';
 import { inWorkFolder } from '../work-folder.ts';
 
 export interface LibraryRequest {

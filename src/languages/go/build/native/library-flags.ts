@@ -1,5 +1,6 @@
+import { isTested } from '../../release/versions.ts';
 import { libraryOverlay } from '../overlay.ts';
-import { isTested, type Toolchain } from '../toolchain.ts';
+import type { Toolchain } from '../toolchain.ts';
 import { nativeFlags } from './native-build.ts';
 import { nativeLibrary } from './native-library.ts';
 

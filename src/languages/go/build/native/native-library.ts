@@ -1,6 +1,7 @@
 import { GoLibrary, PatchMismatch } from '../../patches/go-library.ts';
 import { locks } from '../../patches/patches.ts';
-import { type Toolchain, unsupportedGo } from '../toolchain.ts';
+import { unsupportedGo } from '../../release/versions.ts';
+import type { Toolchain } from '../toolchain.ts';
 import { declareCallNumbers, hostPatches } from './host-patches.ts';
 import { plainPatches } from './plain-patches.ts';
 import { sharedPatches } from './shared-patches.ts';

@@ -4,9 +4,10 @@ import { dirname, join } from 'node:path';
 import { known } from '../../../../base/assert.ts';
 import { LabsError } from '../../../../base/errors.ts';
 import { digestOf, findCached, writeCached } from '../../../../runner/submission/cache.ts';
+import { OLDEST_GO } from '../../release/versions.ts';
 import { goSources } from '../go-sources.ts';
 import { SYSTEMS } from '../go-test/go-list.ts';
-import { FEW_THREADS, findToolchain, folderForPrograms, linkerFlags, OLDEST_GO, type Toolchain } from '../toolchain.ts';
+import { FEW_THREADS, findToolchain, folderForPrograms, linkerFlags, type Toolchain } from '../toolchain.ts';
 import { inWorkFolderSync } from '../work-folder.ts';
 import { libraryFlags } from './library-flags.ts';
 

@@ -10,7 +10,7 @@ import type { LabEntry } from '../../../../testkit/lab-test/lab-entry.ts';
 import { localModules } from '../../glomers/go-module.ts';
 import { advise } from '../advise.ts';
 import { notesOnIgnoredSettings } from '../ignored-settings.ts';
-import { GO_SOURCES, goFiles } from '../source-files.ts';
+import { GO_SOURCE_RULES, goFiles } from '../source-files.ts';
 import { findToolchain } from '../toolchain.ts';
 import { labPackageBundle, labPackageChangedAtMs, labPackageStub } from './lab-package.ts';
 
@@ -40,7 +40,7 @@ function usesDeclarations(root: string): boolean {
 /** A Go module with one package for each of a lecturer's labs. */
 export class LabModule implements Submission {
   readonly language = 'Go';
-  readonly sources = GO_SOURCES;
+  readonly sources = GO_SOURCE_RULES;
   readonly courseId = undefined;
   /** A lab's seeds are the same in every language. */
   readonly slowness = 1;

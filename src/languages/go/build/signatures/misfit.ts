@@ -1,17 +1,10 @@
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import type { Misfit } from '../../../handouts.ts';
 import type { LabTree } from '../go-target.ts';
 import { readDeclarations } from './declarations.ts';
 import { type Difference, differencesIn } from './differences.ts';
 import { calledPackages } from './tester-calls.ts';
-
-/** The reason why our ports cannot call a lab's code as its own tester does. */
-export interface Misfit {
-  /** `raft1.Make has parameters that MIT’s lacks`. */
-  text: string;
-  /** True if the ports can run all the same, with zeros for the further parameters. */
-  getsZeros: boolean;
-}
 
 /** Compares the functions of a lab's program with those of MIT's handouts. Undefined if the ports fit. */
 export function misfitOf(labTree: LabTree, lab: string): Misfit | undefined {

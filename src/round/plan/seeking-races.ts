@@ -1,5 +1,5 @@
-import { howToGetGo, isTested } from '../../languages/go/build/toolchain.ts';
-import type { PlannedRun } from '../verdict/run-result.ts';
+import { howToGetGo, isTested } from '../../languages/go/release/versions.ts';
+import type { PlannedRun } from '../../runner/verdict/run-result.ts';
 
 /**
  * Lets the race detector watch the first seed of each test, and every run with another order. A choice of `--race` or
