@@ -1,3 +1,4 @@
+import type { LabsError } from '../../base/errors.ts';
 import type { LoadedConfig } from '../../runner/config/load-config.ts';
 import type { Submission } from '../../runner/submission/submission.ts';
 import type { GradedClass } from '../grades/mark-changes.ts';
@@ -17,7 +18,7 @@ import type { Workers } from './workers.ts';
 
 /** What `labs grade` or `labs regrade` is going to do. The stages after the plan see no options. */
 export interface GradePlan extends Remarks {
-  /** In a new run, the submissions may still decide the course. See `Submissions.rulesFor`. */
+  /** In a new run, the submissions may still decide the course. See `Submissions.rules`. */
   spec: GradeSpec;
   config: LoadedConfig;
   source: Submissions | Corrections | OldRun;
@@ -59,8 +60,15 @@ export interface Submissions {
   hasCode: boolean;
   /** The journal of the run that goes on. */
   stored: ClassResults | undefined;
-  /** The run's spec if the students' code has the handouts of this course. */
-  rulesFor(course: string | undefined): { spec: GradeSpec } & Remarks;
+  /**
+   * The rules for each course whose handouts the students' code may have, and under `undefined` for code that tells none.
+   * An error counts only if the class turns out to have that course.
+   */
+  rules: ReadonlyMap<string | undefined, Rules | LabsError>;
+}
+
+export interface Rules extends Remarks {
+  spec: GradeSpec;
 }
 
 /** Tables that are applied to a sealed run. */

@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { orError } from '../../base/errors.ts';
 import { noEffect } from '../../base/print-notes.ts';
-import { COURSES, findCourse } from '../../labs/courses/registry.ts';
+import { COURSE_IDS, COURSES, findCourse } from '../../labs/courses/registry.ts';
 import { HANDOUTS } from '../../languages/list.ts';
 import { yearNotes } from '../../round/plan/note-year.ts';
 import { checkHandoutOptions } from '../intake/take-handout.ts';
@@ -15,7 +16,7 @@ import { findSolutions, type Solution } from '../trials/find-solutions.ts';
 import { testsWithPoints } from '../trials/solution-trial.ts';
 import type { Target } from './find-target.ts';
 import type { GradeOptions } from './grade-options.ts';
-import type { GradePlan, Submissions } from './grade-plan.ts';
+import type { GradePlan, Rules } from './grade-plan.ts';
 import { continuedSpec, gradeSpecFor } from './grade-spec-for.ts';
 import { keptStudents, readTables, storedClassIn } from './plan-intake.ts';
 import { checkMachine, keptMachine } from './require-machine.ts';
@@ -37,7 +38,10 @@ export function planGrade(paths: readonly string[], target: Target, options: Gra
     submissions: paths,
   };
   // The students' handouts may still decide the course, but nothing that reading them needs depends on it.
-  const spec = saved?.spec ?? gradeSpecFor([undefined, ...COURSES.map(({ id }) => id)], settings).spec;
+  const assumed = saved
+    ? { spec: saved.spec, notes: [] }
+    : gradeSpecFor([undefined, ...COURSES.map(({ id }) => id)], settings);
+  const { spec } = assumed;
   const { rosters, extensions, adjustments, hasPaths, notes: ofTables } = readTables(options, target, spec.latePolicy);
   const hasCode = paths.length > 0 || hasPaths;
   const { stored, before, wasAnonymous } = storedClassIn(saved);
@@ -54,8 +58,9 @@ export function planGrade(paths: readonly string[], target: Target, options: Gra
   if (continued !== undefined) RunFolder.prepare(target.path, continued.spec, { shard });
   const intake = { paths, rosters, extensions, sandbox, ...keptStudents(saved, before, options) };
 
-  const rulesFor: Submissions['rulesFor'] = (course) => {
-    const today = continued ?? gradeSpecFor([course, undefined], settings);
+  const settled = continued ?? (config.isCourseAssumed ? undefined : assumed);
+  const rulesFor = (course: string | undefined): Rules => {
+    const today = settled ?? gradeSpecFor([course, undefined], settings);
     const ofRun = saved?.spec ?? today.spec;
     const rulesFile = today.spec === saved?.spec ? join(saved.path, 'run.json') : config.path;
     const parts = ofRun.parts.map(({ id }) => id);
@@ -72,10 +77,12 @@ export function planGrade(paths: readonly string[], target: Target, options: Gra
     // The term repeats its own warnings about the config.
     return { spec: ofRun, notes, warnings: term ? [] : today.notes };
   };
+  const courses = spec.handout ? [undefined] : [undefined, ...COURSE_IDS];
+  const rules = new Map(courses.map((course) => [course, orError(() => rulesFor(course))]));
   return {
     spec,
     config,
-    source: { kind: 'submissions', intake, adjustments, hasCode, stored, rulesFor },
+    source: { kind: 'submissions', intake, adjustments, hasCode, stored, rules },
     out: { path: target.path, isFresh: options.fresh, shard },
     term,
     before,

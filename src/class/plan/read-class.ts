@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
 import { listNames } from '../../base/first-names.ts';
 import { groupBy } from '../../base/group-by.ts';
@@ -8,7 +9,6 @@ import { isTooOld } from '../../languages/go/release/versions.ts';
 import type { MitHandout } from '../../languages/handouts.ts';
 import { HANDOUTS } from '../../languages/list.ts';
 import { labTreeOf } from '../../round/plan/workspace.ts';
-import { orNothing } from '../../runner/submission/or-nothing.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { isPortOf } from '../../testkit/lab-test/lab-test.ts';
 import { installedGo, needsGoIn } from '../executors/go-release.ts';
@@ -60,7 +60,9 @@ export async function readClass(
     onProgress: listener.onProgress,
   }).finally(listener.onEnd);
   const code = new ClassCode(codeFolder);
-  const rules = source.rulesFor(plan.spec.handout ? undefined : courseOfClass(collected.entries, code));
+  const course = plan.spec.handout ? undefined : courseOfClass(collected.entries, code);
+  const rules = known(source.rules.get(course), `rules for the course ${course}`);
+  if (rules instanceof LabsError) throw rules;
   const { spec } = rules;
   const examined = withStubs(withSlowness(collected.entries, code), codeFolder, {
     spec,
@@ -113,9 +115,10 @@ function adjustedClass(
 }
 
 /** The labs that may be graded. In a new run, the class's handouts may still give the parts' numbers another meaning. */
-function possibleLabs(spec: GradeSpec, { stored, rulesFor }: Submissions): LabEntry[] {
+function possibleLabs(spec: GradeSpec, { stored, rules }: Submissions): LabEntry[] {
   const isOpen = stored === undefined && spec.handout === undefined && spec.latePolicy !== null;
-  const others = isOpen ? YEARS.flatMap(({ id }) => orNothing(() => rulesFor(id).spec) ?? []) : [];
+  const ofYears = isOpen ? YEARS.flatMap(({ id }) => rules.get(id) ?? []) : [];
+  const others = ofYears.flatMap((each) => (each instanceof LabsError ? [] : each.spec));
   return [spec, ...others].flatMap(labsOfSpec);
 }
 
