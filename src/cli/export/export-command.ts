@@ -1,8 +1,8 @@
 import { Command, Option } from 'commander';
 import type { GradingSystem } from '../../class/autograders/describe-machine.ts';
+import type { AutograderOptions } from '../../class/autograders/plan-autograder.ts';
 import { PLATFORMS } from '../../class/autograders/platform-limits.ts';
 import { addHandoutOptions } from '../options/config-options.ts';
-import type { AutograderOptions } from './export-autograder.ts';
 import type { CanvasOptions, ExportOptions, MoodleOptions } from './export-gradebook.ts';
 
 /** `labs export WHAT` */

@@ -1,27 +1,29 @@
-import { dirname, join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { known } from '../../base/assert.ts';
 import { EXIT, LabsError } from '../../base/errors.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { writeOutput } from '../../base/output-file.ts';
-import { shownPath } from '../../base/paths.ts';
 import { noteNoEffect, printNotes } from '../../base/print-notes.ts';
-import { shellWord } from '../../base/shell-word.ts';
 import { ERROR_MAX, shownLine } from '../../base/shown-text.ts';
 import { type CanvasRequest, fillCanvasExport, fillCanvasTerm } from '../../class/gradebooks/canvas-csv.ts';
-import { type CappedScore, type FilledExport, type Gradebook, whyNoMark } from '../../class/gradebooks/gradebook.ts';
+import { type CappedScore, type FilledExport, whyNoMark } from '../../class/gradebooks/gradebook.ts';
 import { cappedScores, moodleCsv, moodleTermCsv } from '../../class/gradebooks/moodle-csv.ts';
 import { fillMoodleWorksheet, worksheetWarnings } from '../../class/gradebooks/moodle-worksheet.ts';
 import { plainCsv } from '../../class/gradebooks/plain-csv.ts';
 import type { ClassDocument } from '../../class/grades/class-document.ts';
-import { classWarnings, recountWarnings } from '../../class/grades/class-warnings.ts';
+import { recountWarnings } from '../../class/grades/class-warnings.ts';
 import { openReviews } from '../../class/grades/open-reviews.ts';
-import { findGrades, readClassDocument } from '../../class/grades/read-class-document.ts';
-import { isOpenStray, strayReview } from '../../class/grades/stray-uploads.ts';
-import { withNames } from '../../class/run/private-names.ts';
-import { RunFolder } from '../../class/run/run-folder.ts';
+import { readClassDocument } from '../../class/grades/read-class-document.ts';
 import { numberIn, Table } from '../../class/tables/table.ts';
+import {
+  gradedRuns,
+  readGradebook,
+  refuseStrays,
+  runsToExport,
+  type TitledGradebook,
+  withRealNames,
+} from '../../class/term/read-gradebook.ts';
 import { termCsv } from '../../class/term/term-csv.ts';
-import type { TermDocument } from '../../class/term/term-document.ts';
 import { TermFolder } from '../../class/term/term-folder.ts';
 
 export interface ExportOptions {
@@ -41,16 +43,13 @@ export interface CanvasOptions extends Omit<CanvasRequest, 'assignment'>, Export
   assignment?: string;
 }
 
-/** The grades of a run. `title` is that of its assignment, if it counts in a term. */
-type TitledGradebook = Gradebook & { title: string | undefined };
-
 /** `labs export csv` */
 export function exportCsv(run: string, { out, bom: hasBom = false }: ExportOptions): void {
   const folder = TermFolder.find(run);
   const term = folder?.readDocument();
   printNotes('warning', folder?.runs().flatMap(({ spec }) => recountWarnings(spec)) ?? []);
   for (const each of gradedRuns(run, term) ?? []) checkReviews(readClassDocument(each), each);
-  write(term === undefined ? plainCsv(readGradebook(run), { hasBom }) : termCsv(term, { hasBom }), out);
+  write(term === undefined ? plainCsv(checkedGradebook(run), { hasBom }) : termCsv(term, { hasBom }), out);
 }
 
 /** `labs export moodle`. Returns the exit code. */
@@ -165,33 +164,21 @@ function write(text: string, out: string | undefined): void {
   else writeOutput(out, text);
 }
 
-/** @throws LabsError if the grades cannot be read, or the late days of their term have to be counted again. */
-function readGradebook(run: string): TitledGradebook {
-  const gradebook = readClassDocument(run);
-  const { assignment } = gradebook.run;
-  const folder = dirname(findGrades(run));
-  const term = assignment === undefined ? undefined : TermFolder.find(join(folder, '..'));
-  const counts = term !== undefined && join(term.path, assignment ?? '') === resolve(folder);
-  const title = counts ? term.readDocument().assignments.find(({ id }) => id === assignment)?.title : undefined;
-  const outside =
-    assignment !== undefined && !counts ? [`${folder} is not the run that counts as ${assignment} in a term`] : [];
-  printNotes('warning', [...classWarnings(gradebook, RunFolder.specIn(folder)), ...outside]);
+/** Reads the grades of a run, and prints what the staff should know before they hand them on. */
+function checkedGradebook(run: string): TitledGradebook {
+  const { gradebook, folder, warnings } = readGradebook(run);
+  printNotes('warning', warnings);
   checkReviews(gradebook, folder);
-  return { ...gradebook, title };
+  return gradebook;
 }
 
-/** @throws LabsError while an upload has no student, who would get no score for it. */
+/** The grades of a run, or of all graded assignments of a term, for a platform. */
+function readGradebooks(path: string): TitledGradebook[] {
+  return runsToExport(path).map((run) => withRealNames(checkedGradebook(run), run));
+}
+
 function checkReviews(document: ClassDocument, folder: string): void {
-  const strays = document.submissions.filter(isOpenStray);
-  const reviews = strays.map((grade) => ({ id: grade.id, ...strayReview(grade, document.submissions) }));
-  const [first] = reviews;
-  if (first !== undefined) {
-    const lines = reviews.map(({ id, why }) => `\n  ${shownLine(id)}: ${shownLine(why, ERROR_MAX)}`);
-    throw new LabsError('stray-upload', `nothing is exported, because a student may lack a score:${lines.join('')}`, {
-      hint: shownLine(first.remedy, ERROR_MAX).replace('--out RUN', () => `--out ${shellWord(shownPath(folder))}`),
-      exitCode: EXIT.inconclusive,
-    });
-  }
+  refuseStrays(document, folder);
   warnOfSuspects(document);
 }
 
@@ -205,24 +192,4 @@ function warnOfSuspects(document: ClassDocument): void {
     `these submissions${assignment === undefined ? '' : ` for ${assignment}`} are still listed as suspicious, which changes no score; read the code, and ${first.remedy}`,
   ]);
   for (const { id, why } of suspects) console.error(`  ${shownLine(id)}: ${shownLine(why, ERROR_MAX)}`);
-}
-
-/** The folders of a term's graded assignments; undefined without a term. */
-function gradedRuns(path: string, term: TermDocument | undefined): string[] | undefined {
-  return term?.assignments.filter(({ points }) => points !== null).map(({ id }) => join(path, id));
-}
-
-/** The grades of a run, or of all graded assignments of a term, under the students' own names: a platform knows no others. */
-function readGradebooks(path: string): TitledGradebook[] {
-  const runs = gradedRuns(path, TermFolder.find(path)?.readDocument()) ?? [path];
-  if (runs.length === 0) {
-    throw new LabsError('no-grades', `no assignment of ${path} has been graded`, {
-      hint: `grade one first: labs grade DIR --assignment ID --out ${path}`,
-    });
-  }
-  return runs.map((run) => {
-    const gradebook = readGradebook(run);
-    const { submissions } = gradebook;
-    return { ...gradebook, submissions: withNames(submissions, dirname(findGrades(run))) ?? submissions };
-  });
 }
