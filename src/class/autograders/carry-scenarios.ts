@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join, posix, relative, sep } from 'node:path';
 import { uniqueBy } from '../../base/group-by.ts';
-import { isLeftover } from '../../base/is-leftover.ts';
 import { liesIn } from '../../round/plan/scenarios/origins.ts';
 import { SOLVED_MARK, solvedMark } from '../../round/plan/scenarios/solved-mark.ts';
 import type { LoadedConfig, LoadedScenarios } from '../../runner/config/load-config.ts';
@@ -35,18 +34,12 @@ function mainFilesAmong(files: readonly LoadedScenarios[]): LoadedScenarios[] {
   );
 }
 
-/** Students can read the autograder of Classroom 50, and a stray copy among the stubs may be the solution. */
-function isLeftoverStub(path: string, labFolder: string | undefined): boolean {
-  const [, way] = /^(?:go\/)?stubs\/(.*)/.exec(relative(labFolder ?? path, path).replaceAll(sep, '/')) ?? [];
-  return way?.split('/').some(isLeftover) ?? false;
-}
-
 /** Those files, with their imports and stubs. Undefined if the config names none. */
 export function carryScenarios(config: LoadedConfig, parts: readonly string[]): CarriedScenarios | undefined {
   if (config.scenarioFiles === undefined) return undefined;
   const needed = filesToCarry(config, parts);
   const labs = mainFilesAmong(needed);
-  const inputs = needed.flatMap((file) => file.inputs.filter((path) => !isLeftoverStub(path, file.labFolder)));
+  const inputs = needed.flatMap((file) => file.inputs);
   let top = dirname(inputs[0] ?? '');
   while (top !== dirname(top) && !inputs.every((input) => liesIn(top, input))) top = dirname(top);
   const placeOf = (path: string): string => `scenarios/${relative(top, path).replaceAll(sep, '/')}`;

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { LabsError, orError } from '../../base/errors.ts';
+import { LabsError } from '../../base/errors.ts';
 import { uniqueBy } from '../../base/group-by.ts';
 import { shownPath } from '../../base/paths.ts';
-import { findSubmission } from '../../languages/find-submission.ts';
+import { isRunnable } from '../../round/plan/scenarios/is-runnable.ts';
 import type { LoadedConfig } from '../../runner/config/load-config.ts';
 
 /** Code of the staff that has to pass before students get a test. */
@@ -34,6 +34,5 @@ export function solutionsOfLabs({ scenarioFiles = [], course }: LoadedConfig): S
 
 /** Without Go on this machine, one of a lab's other solutions is enough to show that its tests can be passed. */
 function runnable(folders: readonly string[]): readonly string[] {
-  if (folders.length < 2) return folders;
-  return folders.filter((folder) => !(orError(() => findSubmission(folder).goVersion) instanceof LabsError));
+  return folders.length < 2 ? folders : folders.filter(isRunnable);
 }

@@ -1,6 +1,7 @@
 import { existsSync, lstatSync, readdirSync, statSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
 import { LabsError } from '../../../base/errors.ts';
+import { isLeftover } from '../../../base/is-leftover.ts';
 import { realPath, shownPath } from '../../../base/paths.ts';
 import { shownText } from '../../../base/shown-text.ts';
 import type { LabsConfig, LoadedScenarios } from '../../../runner/config/load-config.ts';
@@ -131,7 +132,7 @@ function solutionIn(labFolder: string): string | undefined {
 function stubsIn(folder: string): { path: string; way: string; digest: string }[] {
   if (!lstatSync(folder, { throwIfNoEntry: false })?.isDirectory()) return [];
   return folderTree(folder)
-    .files.filter((path) => /\.([cm]?[jt]s|go)$/.test(path))
+    .files.filter((path) => /\.([cm]?[jt]s|go)$/.test(path) && !relative(folder, path).split(sep).some(isLeftover))
     .sort()
     .map((path) => ({
       path: realPath(path),

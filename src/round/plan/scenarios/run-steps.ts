@@ -18,6 +18,7 @@ import {
 } from '../../../base/sandbox/sandbox.ts';
 import { scriptProgram } from '../../../base/sandbox/sandboxed-script.ts';
 import { shownText } from '../../../base/shown-text.ts';
+import { uncaughtErrorIn } from '../../../base/uncaught-error.ts';
 import { isDeclarable } from '../../../scenarios/declaration.ts';
 import { CHILD_SCRIPT } from '../../../scenarios/realms/turns.ts';
 import type { ScenarioOptions } from '../../../sdk/scenario.ts';
@@ -33,9 +34,6 @@ export interface Confinement {
 const STEP_MS_MAX = 120_000;
 const ANSWER_BYTES_MAX = 100_000_000;
 const LIST_LIMITS: ChildLimits = { memoryMb: 256, cpuS: 10 };
-
-/** An uncaught error as Node prints it. Its message may begin on the next line. */
-const THROWN = /^\w*Error\b(:\s*)?.*/m;
 
 // A scenario may have taken over the process that answers.
 const line = z.object({ file: z.string(), line: z.number(), column: z.number(), text: z.string() });
@@ -138,5 +136,5 @@ function runStep<Result>(paths: readonly string[], { command, request, schema, h
 function reasonOfEnd(signal: string | undefined, stderr: string): string {
   if (signal === 'SIGXCPU') return 'the process has used up its CPU time';
   if (lackedMemory(stderr) !== undefined) return 'the process has run out of memory';
-  return THROWN.exec(stderr)?.[0].replaceAll(/\s+/g, ' ') ?? 'the process has ended without an answer';
+  return uncaughtErrorIn(stderr) ?? 'the process has ended without an answer';
 }

@@ -1,14 +1,15 @@
 import { spawnSync } from 'node:child_process';
 import { buildId } from '../../../base/build-id.ts';
-import { LabsError, orError } from '../../../base/errors.ts';
+import { LabsError } from '../../../base/errors.ts';
 import { packagePath } from '../../../base/package-path.ts';
 import { shownPath } from '../../../base/paths.ts';
 import { shownLine } from '../../../base/shown-text.ts';
-import { findSubmission } from '../../../languages/find-submission.ts';
+import { uncaughtErrorIn } from '../../../base/uncaught-error.ts';
 import { digestOf, readCachedJson, writeCached } from '../../../runner/submission/cache.ts';
 import { stateOf } from '../../../runner/submission/cached-build.ts';
 import { folderTree } from '../../../runner/submission/folder-tree.ts';
 import type { Survey, SurveyAnswer, SurveyRequest } from '../../selfcheck/survey-main.ts';
+import { isRunnable } from './is-runnable.ts';
 
 const CODE_FILE = /\.([cm]?[jt]s|json|go|mod)$/;
 
@@ -19,9 +20,7 @@ const CODE_FILE = /\.([cm]?[jt]s|json|go|mod)$/;
  * @throws LabsError if this machine cannot make these runs.
  */
 export function surveySolutions(given: SurveyRequest): Survey {
-  const solutions = given.solutions.filter(
-    (folder) => !(orError(() => findSubmission(folder).goVersion) instanceof LabsError),
-  );
+  const solutions = given.solutions.filter(isRunnable);
   const code = solutions.flatMap((folder) => folderTree(folder).files.filter((path) => CODE_FILE.test(path))).sort();
   const states = [...given.sources, ...code].map((path) => stateOf(path));
   const entry = `survey-${digestOf(buildId(), ...given.files.map(({ script }) => script.digest), ...states)}`;
@@ -30,8 +29,7 @@ export function surveySolutions(given: SurveyRequest): Survey {
   const program = packagePath('dist', 'program', 'survey-main.js');
   const input = JSON.stringify({ ...given, solutions });
   const { status, stdout, stderr } = spawnSync(process.execPath, [program], { input, encoding: 'utf8' });
-  const answer: SurveyAnswer =
-    status === 0 ? JSON.parse(stdout) : (/^\w*Error\b.*/m.exec(stderr)?.[0] ?? 'the process has ended');
+  const answer: SurveyAnswer = status === 0 ? JSON.parse(stdout) : (uncaughtErrorIn(stderr) ?? 'the process has ended');
   if (typeof answer === 'string') {
     const folders = solutions.map((folder) => shownPath(folder)).join(', ');
     throw new LabsError(

@@ -82,6 +82,13 @@ test('a module is the stub only while all of the lab’s stubs are unchanged', (
   ]);
 });
 
+test('a backup among the stubs is no stub, and no input of the lab', () => {
+  const backups = { 'lab/stubs/tally.old.ts': tally(), 'lab/stubs/.history/tally.ts': tally() };
+  const { course, scenarioFiles } = open({}, folderWith({ ...PUBLIC_FILES, ...backups }));
+  expect(findSubmission(folderWith({ 'tally.ts': STUB })).stubOf(entriesOf(course).at(-1))).toBeDefined();
+  expect(scenarioFiles[0].inputs.filter((path) => /tally\.old|\.history/.test(path))).toEqual([]);
+});
+
 test('a config beside the code for its lab does not grade unless it is named', () => {
   const workspace = folderWith({ ...PUBLIC_FILES, 'tally.ts': STUB });
   expect(() => staffConfig([folderWith({})], [], workspace)).toThrow('may be a student’s');
