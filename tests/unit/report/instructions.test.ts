@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { packagePath } from '../../src/base/package-path.ts';
-import { COURSES, findCourse } from '../../src/labs/courses/registry.ts';
-import { fillIn, instructionsOf } from '../../src/report/manual/instructions.ts';
+import { packagePath } from '../../../src/base/package-path.ts';
+import { COURSES, findCourse } from '../../../src/labs/courses/registry.ts';
+import { fillIn, instructionsOf } from '../../../src/report/manual/instructions.ts';
 
 const YEARS = COURSES.filter(({ id }) => /^\d+$/.test(id));
 const TEMPLATES = readdirSync(packagePath('templates', 'instructions'));
