@@ -2,15 +2,14 @@ import type { Program } from '../runner/submission/glomers/find-programs.ts';
 import type { LabBundle, Wording } from '../runner/submission/loaded-submission.ts';
 import type { SourceRules } from '../runner/submission/snapshot.ts';
 import type { LoadOptions, Places, Submission, SubmissionKind } from '../runner/submission/submission.ts';
-import type { Language } from '../sdk/lab.ts';
 import type { LabEntry } from '../testkit/lab-test/lab-entry.ts';
 
 /** What the rest of the program may ask a language before it has a {@link Submission}, which answers the other questions. */
 export interface LanguageSupport {
-  readonly id: Language;
   readonly name: Submission['language'];
   readonly kinds: readonly SubmissionKind[];
   readonly programs: MaelstromPrograms;
+  readonly search: CodeSearch;
 
   /** The installed release of its compiler. Absent: no run depends on one. @throws LabsError if there is none that works. */
   release?(): string;
@@ -23,6 +22,41 @@ export interface LanguageSupport {
 
   /** Takes a folder for a workspace with the code at these places, whatever it has. */
   workspaceAt(folder: string, places: Places): Submission;
+}
+
+/** Lab → its module, as the course's config names it. */
+type Entries = Readonly<Record<string, string>>;
+
+/** The part of a language that looks through a folder that was handed in, before anything is built. Paths are absolute. */
+export interface CodeSearch {
+  /** Tells whether a path names a source file that is no test. */
+  isSource(path: string): boolean;
+
+  /** Tells whether a lab has code where grading looks for it. */
+  hasLab(folder: string, lab: LabEntry, entries: Entries): boolean;
+
+  /** The files anywhere below a folder in which a lab is begun. @param courseLabs the code of one is not taken for another's. */
+  begunFiles(folder: string, lab: LabEntry, courseLabs: readonly LabEntry[]): string[];
+
+  /** Further files that may have the code of a lab that seems to be absent. */
+  misnamedFiles?(folder: string, lab: LabEntry): string[];
+
+  /** The names of our labs that are begun in a file. Undefined if only the file's place can tell, or it is in another language. */
+  labsIn?(path: string, text: string): string[] | undefined;
+
+  /**
+   * The files from which some labs are built; undefined if they are not in this language, or their imports cannot be followed.
+   *
+   * @param texts by their paths from the folder, with slashes. The result has such paths, too.
+   */
+  builtFiles(
+    texts: ReadonlyMap<string, string>,
+    labs: readonly LabEntry[],
+    place: { folder: string; entries: Entries },
+  ): string[] | undefined;
+
+  /** A sentence for each reason why the build may take other files than the student has meant. */
+  warningsOn?(folder: string): string[];
 }
 
 /** The part of a language that Gossip Glomers needs. One submission may have programs in several languages. */

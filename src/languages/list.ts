@@ -1,4 +1,3 @@
-import { known } from '../base/assert.ts';
 import type { Language } from '../sdk/lab.ts';
 import { GO_HANDOUTS } from './go/handout/handouts.ts';
 import { GO } from './go/language.ts';
@@ -7,7 +6,9 @@ import type { LanguageSupport } from './language-support.ts';
 import { TYPESCRIPT } from './typescript/language.ts';
 
 /** One entry for each language. Where a folder has code in several, the earlier one counts. */
-export const LANGUAGES: readonly LanguageSupport[] = [TYPESCRIPT, GO];
+const SUPPORTS: Readonly<Record<Language, LanguageSupport>> = { typescript: TYPESCRIPT, go: GO };
+
+export const LANGUAGES: readonly LanguageSupport[] = Object.values(SUPPORTS);
 
 /** The language of a folder without any code. Its errors say what is missing. */
 export const USUAL_LANGUAGE: LanguageSupport = TYPESCRIPT;
@@ -15,8 +16,5 @@ export const USUAL_LANGUAGE: LanguageSupport = TYPESCRIPT;
 export const HANDOUTS: Handouts = GO_HANDOUTS;
 
 export function languageCalled(id: Language): LanguageSupport {
-  return known(
-    LANGUAGES.find((language) => language.id === id),
-    `language '${id}'`,
-  );
+  return SUPPORTS[id];
 }

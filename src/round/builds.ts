@@ -3,7 +3,6 @@ import type { LabsError } from '../base/errors.ts';
 import { shownPath } from '../base/paths.ts';
 import type { Sandbox } from '../base/sandbox/sandbox.ts';
 import { shownLine } from '../base/shown-text.ts';
-import { mayComeFromTester, onlyWithOurTester } from '../languages/go/handout/prove-port-error.ts';
 import { timedWork } from '../runner/execution/timed-work.ts';
 import { unbuiltRun } from '../runner/execution/unbuilt-run.ts';
 import { snapshotOf } from '../runner/submission/load-version.ts';
@@ -11,6 +10,7 @@ import type { LoadedSubmission } from '../runner/submission/loaded-submission.ts
 import type { Snapshot } from '../runner/submission/snapshot.ts';
 import type { LoadOptions } from '../runner/submission/submission.ts';
 import { concernsOneLab, judgeUnbuilt } from '../runner/verdict/build-errors.ts';
+import { provePortError } from '../runner/verdict/prove-port-error.ts';
 import type { FinishedRun, PlannedRun } from '../runner/verdict/run-result.ts';
 import { judgeOriginalRun } from '../runner/verdict/run-rulings.ts';
 import type { LabEntry } from '../testkit/lab-test/lab-entry.ts';
@@ -74,7 +74,13 @@ export class Builds {
 
   /** The result of a run whose lab has an error. */
   async unbuiltResult(plannedRun: PlannedRun): Promise<FinishedRun> {
-    const error = await this.#errorAsGraded(plannedRun.test.entry);
+    const lab = plannedRun.test.entry;
+    const original = this.#plan.tests.find(({ test }) => test.lab === lab);
+    const error = await provePortError(
+      known(this.#errors.get(lab), 'error of a lab that is not built'),
+      async () => original !== undefined && (await this.codeFor(original)) !== undefined,
+      'our tests give the points; `--course handout` runs only the course’s tests',
+    );
     const run = judgeUnbuilt(unbuiltRun(error.message, error), error);
     if (run.failure !== null && error.places.length > 0) {
       const { buildCauseOf } = await import('../failures/explain/root-cause-of.ts');
@@ -113,14 +119,6 @@ export class Builds {
     const build = this.#builds.get(key) ?? (key === 'main' ? this.#loadMain() : this.#loadLabs([key]));
     this.#builds.set(key, build);
     return build;
-  }
-
-  /** As in grading, our tests have no verdict if only they fail to compile. */
-  async #errorAsGraded(lab: LabEntry): Promise<LabsError> {
-    const error = known(this.#errors.get(lab), 'error of a lab that is not built');
-    const original = this.#plan.tests.find(({ test }) => test.lab === lab);
-    if (original === undefined || !mayComeFromTester(error) || !(await this.codeFor(original))) return error;
-    return onlyWithOurTester(error, 'our tests give the points; `--course handout` runs only the course’s tests');
   }
 
   /** Tells whether any of the handout's tests beside the main runs builds. */

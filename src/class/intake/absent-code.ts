@@ -1,6 +1,7 @@
 import { isBuiltin } from 'node:module';
 import { posix } from 'node:path';
 import { shownLine } from '../../base/shown-text.ts';
+import { SCRIPT_IMPORT } from '../../runner/submission/script-import.ts';
 import { IGNORED_FOLDERS } from './submission-files.ts';
 
 /** Files that hold no code, and lead to none. */
@@ -10,7 +11,6 @@ const SUBMODULES_MAX = 100;
 
 const SCRIPT = /\.[cm]?[jt]sx?$/;
 const SETTINGS = /(^|\/)(package|[jt]sconfig[^/]*)\.json$/;
-export const SCRIPT_IMPORT = /(?<=\b(?:from|import|require)[\s(]{0,9}['"])[^'"\n]{1,400}(?=['"])/g;
 const GO_PATH = /(?<=\/\/go:embed[ \t]+"?|=> *"?)[^\s"]{1,400}/g;
 const BEYOND_ASCII = /[^\0-\x7f]/;
 

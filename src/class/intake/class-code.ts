@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { remembered } from '../../base/remembered.ts';
 import { findSubmission } from '../../languages/find-submission.ts';
-import { hiddenSourceNotes } from '../../languages/typescript/build/hidden-sources.ts';
+import { LANGUAGES } from '../../languages/list.ts';
 import { withProgress } from '../../report/with-progress.ts';
 import { orNothing } from '../../runner/submission/or-nothing.ts';
 import type { Places, Submission } from '../../runner/submission/submission.ts';
@@ -97,7 +97,9 @@ export function withStubs(
 
 /** A warning for each student whose compiled files are graded in place of their sources. */
 export function hiddenSourceWarnings(entries: readonly ClassEntry[], codeFolder: string): string[] {
-  const notesOn = remembered((digest: string) => (digest === '' ? [] : hiddenSourceNotes(resolve(codeFolder, digest))));
+  const notesOn = remembered((digest: string) =>
+    digest === '' ? [] : LANGUAGES.flatMap(({ search }) => search.warningsOn?.(resolve(codeFolder, digest)) ?? []),
+  );
   return entries.flatMap(({ id, digest }) => notesOn(digest).map((note) => `in the code of ${id}, ${note}`));
 }
 

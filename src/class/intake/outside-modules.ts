@@ -3,8 +3,7 @@ import { join, posix } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { groupsOf } from '../../base/group-by.ts';
 import { shownLine } from '../../base/shown-text.ts';
-import { isBegunGoFile } from '../../languages/go/build/begun-files.ts';
-import { LAB_ENTRIES } from '../../runner/submission/lab-entries.ts';
+import { LANGUAGES } from '../../languages/list.ts';
 import type { Sign } from '../../runner/submission/submission.ts';
 import { type ArchiveEntry, TooLarge } from './archive/archive-entry.ts';
 import { archiveEnding } from './archive/extract-archive.ts';
@@ -46,9 +45,10 @@ export async function outsideModulesIn(
   const gradedTexts = new Set([...graded].flatMap(([path, text]) => (SOURCE.test(path) ? textOf(path, text) : [])));
   for (const path of withoutHandedOutStubs([...files.keys()])) {
     if (gradedTexts.has(textOf(path, files.get(path)))) continue;
-    const labs = path.endsWith('.go')
-      ? LAB_ENTRIES.filter((lab) => isBegunGoFile(path, String(files.get(path)), lab)).map(({ name }) => name)
-      : signs.flatMap(([file, lab]) => (`/${path.toLowerCase()}`.endsWith(`/${file}`) ? lab : []));
+    const text = String(files.get(path));
+    const labs =
+      LANGUAGES.map(({ search }) => search.labsIn?.(path, text)).find((names) => names !== undefined) ??
+      signs.flatMap(([file, lab]) => (`/${path.toLowerCase()}`.endsWith(`/${file}`) ? lab : []));
     for (const lab of new Set(labs)) found.push([lab, path]);
   }
   // Many backups of one lab must not hide another lab.

@@ -4,7 +4,6 @@ import { LabsError } from '../../base/errors.ts';
 import { MachineTrouble, scarceAddresses } from '../../base/machine-trouble.ts';
 import { shareCores } from '../../base/share-cores.ts';
 import type { LoadError } from '../../harness/nodes/process/check-bundles.ts';
-import { OriginalPlayer } from '../../languages/go/go-test/original-player.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import type { Aspect, Observations } from '../../testkit/lab-test/observed-run/observed-run.ts';
 import { describeOpenCall } from '../../testkit/lab-test/remarks.ts';
@@ -16,6 +15,7 @@ import { hasFailedItself, type WorkerSource } from './idle-workers.ts';
 import { findIsolation, isolationIn } from './isolation.ts';
 import { blameHarness, blameLimit, notStarted } from './machine-errors.ts';
 import type { FromWorker, InitMessage, ProcessIsolation, RunMessage } from './messages.ts';
+import { newPlayer, type OriginalsPlayer } from './originals-player.ts';
 import type { ResultCache } from './result-cache.ts';
 import type { RunProgress } from './run-progress.ts';
 import { type OnOffer, playInShares, type ShareOffer, sharePlayer } from './shares/play-in-shares.ts';
@@ -74,7 +74,7 @@ export class WorkerClient {
   /** Set before its bundles are loaded, so that `close` reaches a process that is only starting. */
   #worker: Worker | undefined;
   #source: WorkerSource | undefined;
-  readonly #originals: OriginalPlayer;
+  #originals: OriginalsPlayer | undefined;
   readonly #onOffer: OnOffer | undefined;
   #apart: WorkerClient | undefined;
   #isClosed = false;
@@ -93,13 +93,6 @@ export class WorkerClient {
     const isPlain = options.isolation === undefined && options.consoleFd === undefined;
     this.#options = isPlain ? options : { ...options, workers: undefined, cache: undefined };
     this.#source = options.isolation === undefined ? this.#options.workers : options.simulators;
-    this.#originals = new OriginalPlayer({
-      ...this.#options,
-      sandbox: options.isolation?.sandbox,
-      onProgress: (progress) => {
-        this.#progress = progress;
-      },
-    });
   }
 
   /**
@@ -193,7 +186,7 @@ export class WorkerClient {
   close(): void {
     this.#isClosed = true;
     this.#worker?.close();
-    this.#originals.close();
+    this.#originals?.close();
     this.#apart?.close();
   }
 
@@ -220,7 +213,7 @@ export class WorkerClient {
     const { original, testId: test, seed, share } = request;
     const piece = { kind: 'run', isOriginal: original !== undefined, test, seed, share: share?.place } as const;
     if (original !== undefined)
-      return { message: await timedWork(piece, () => this.#originals.play(original, request, entry)) };
+      return { message: await timedWork(piece, () => this.#playerFor(entry).play(original, request, entry)) };
     const worker = this.#worker ?? (await timedWork({ kind: 'worker', isOriginal: false }, () => this.#start()));
     const exchange = () => worker.exchange<FromWorker>(request, this.#onProgress);
     const outcome = await shareCores('computing', () => timedWork(piece, exchange));
@@ -228,6 +221,19 @@ export class WorkerClient {
     worker.close();
     this.#worker = undefined;
     return this.#triesAgain(outcome, workers) ? this.#play(request, entry, workers + 1) : outcome;
+  }
+
+  #playerFor(entry: string): OriginalsPlayer {
+    if (this.#originals !== undefined) return this.#originals;
+    this.#originals = newPlayer(entry, {
+      ...this.#options,
+      sandbox: this.#options.isolation?.sandbox,
+      onProgress: (progress) => {
+        this.#progress = progress;
+      },
+    });
+    if (this.#isClosed) this.#originals.close();
+    return this.#originals;
   }
 
   async #start(workers = 1): Promise<Worker> {

@@ -1,5 +1,4 @@
 import { LabsError } from '../../base/errors.ts';
-import { BundleSourceMap } from '../../languages/typescript/build/bundle-source-map.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { errorAtHome, stacksAtHome } from './home-paths.ts';
 import { type LabBundle, LoadedSubmission } from './loaded-submission.ts';
@@ -47,12 +46,10 @@ async function loadCopy(
     });
   const bundles = labs.map(({ name }): [string, LabBundle] => {
     const bundle = code.bundleOf(name);
-    const inputs = bundle.inputs.map(home);
-    if (!bundle.map)
-      return [name, { ...bundle, inputs, readMap: () => stacksAtHome(bundle.readMap(), home, showFrom) }];
-    const parsed = JSON.parse(bundle.map) as { sources: string[] };
-    const map = JSON.stringify({ ...parsed, sources: parsed.sources.map(home) });
-    return [name, { ...bundle, inputs, map, readMap: () => new BundleSourceMap(map, showFrom) }];
+    const maps = bundle.mapsAtHome?.(home, showFrom) ?? {
+      readMap: () => stacksAtHome(bundle.readMap(), home, showFrom),
+    };
+    return [name, { ...bundle, inputs: bundle.inputs.map(home), ...maps }];
   });
   return new LoadedSubmission(home(code.folder), labs, new Map(bundles), code.wording);
 }

@@ -3,7 +3,6 @@ import { withQuotes } from '../../base/packed-text.ts';
 import { remembered } from '../../base/remembered.ts';
 import type { Sandbox } from '../../base/sandbox/sandbox.ts';
 import { ERROR_MAX, shownText } from '../../base/shown-text.ts';
-import type { Originals } from '../../languages/go/build/go-test/originals.ts';
 import { withGoNames } from '../../testkit/lab-test/go-names.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import type { Remark } from '../../testkit/lab-test/remarks.ts';
@@ -20,18 +19,26 @@ export interface BundleFiles {
   env?: Readonly<Record<string, string>> | undefined;
 }
 
+/** A handout's own tests, built. The rest of this object is for whoever runs them (`PlayableOriginals`). */
+export interface BuiltOriginals {
+  /** A digest of all that a run can depend on. */
+  readonly digest: string;
+}
+
 /** The code of one lab, ready to run. */
 export interface LabBundle extends BundleFiles {
   /** Every file that went into it, absolute. */
   inputs: readonly string[];
   /** Present if the bundle is the test binary of a package. */
-  originals?: Originals;
+  originals?: BuiltOriginals;
   /** The tests in that binary that our list of the package lacks. */
   unlistedTests?: string[];
   /** The source map of a bundle in JavaScript, as JSON. */
   map?: string;
   /** Reads what leads from its stacks to the submission's files. */
   readMap(): StackMap;
+  /** For a build of a copy: both maps with the paths of the submission itself. Absent: only the mapped stacks get those. */
+  mapsAtHome?(home: (path: string) => string, showFrom: string): Pick<LabBundle, 'map' | 'readMap'>;
   /**
    * The failure with the declaration in the student's code that has caused it; undefined if none is known.
    *

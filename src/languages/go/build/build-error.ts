@@ -5,6 +5,7 @@ import { troubleIn } from '../../../base/machine-trouble.ts';
 import { isOutside, shownPath } from '../../../base/paths.ts';
 import { orNothing } from '../../../runner/submission/or-nothing.ts';
 import { unfinishedBuild } from '../../../runner/submission/unfinished-build.ts';
+import { DOES_NOT_COMPILE } from '../../../runner/verdict/prove-port-error.ts';
 import { howToGetGo, minorVersion, unsupportedGo } from '../release/versions.ts';
 import type { ListedPackage } from './go-test/go-list.ts';
 import { linuxOnly } from './linux-only.ts';
@@ -39,8 +40,6 @@ const LATER_PLACE = /(?<= at )((?:[A-Za-z]:)?[^:\s]+\.go):(\d+)(?::(\d+))?/g;
 const PLACE_IN_COPY = /(?<=\.go:\d+(?::\d+)?)\[[^[\]]+\.go:[\d:]+\]/g;
 
 const LOOKUP_AT_IMPORT = /\.go:\d+:\d+: (?:module lookup disabled|reading file:)/;
-
-export const DOES_NOT_COMPILE = 'the submission does not compile';
 
 /** A name that may be missing only from our version of the tester's packages. */
 const OF_TESTER = /\bundefined\b.*\b(tester|kvtest)\.\w/;

@@ -5,10 +5,11 @@ import type { Course } from '../../../labs/courses/course.ts';
 import { entryCalled } from '../../../runner/submission/lab-entries.ts';
 import { type LabBundle, LoadedSubmission } from '../../../runner/submission/loaded-submission.ts';
 import type { LoadOptions, Stub, Submission, SubmissionKind } from '../../../runner/submission/submission.ts';
+import { provePortError } from '../../../runner/verdict/prove-port-error.ts';
 import type { LabEntry } from '../../../testkit/lab-test/lab-entry.ts';
 import { localModules } from '../glomers/go-module.ts';
 import { originalsBundle } from '../handout/originals-bundle.ts';
-import { provePortError } from '../handout/prove-port-error.ts';
+import { ownTestsCompile } from '../handout/own-tests-compile.ts';
 import { GO_WORDING } from './advise.ts';
 import { firstFunctionsOf, functionAt, functionIn } from './begun-files.ts';
 import { GoStackMap } from './go-stack-map.ts';
@@ -149,7 +150,9 @@ class GoSubmission implements Submission {
         continue;
       }
       const built = await loadGo(labTree, name, sandbox, onWait, form).catch(async (error: unknown) => {
-        throw form.grading ? await provePortError(error, { labTree, lab: name, sandbox, onWait }) : error;
+        if (!form.grading) throw error;
+        const hint = 'grade it with the tests in your handout (--handout DIR), or by hand';
+        throw await provePortError(error, () => ownTestsCompile({ labTree, lab: name, sandbox, onWait }), hint);
       });
       const { root } = this.#labTree;
       let suspects: Suspects | undefined;

@@ -3,7 +3,7 @@ import { shownText } from '../../../base/shown-text.ts';
 import { describeBlame } from '../../../runner/execution/holds/describe-blame.ts';
 import { logWriter } from '../../../runner/execution/log-file.ts';
 import type { ResultMessage, RunMessage } from '../../../runner/execution/messages.ts';
-import type { LoadedSubmission } from '../../../runner/submission/loaded-submission.ts';
+import type { OriginalsPlayer, PlayableOriginals, PlayerOptions } from '../../../runner/execution/originals-player.ts';
 import { ruled } from '../../../runner/verdict/ruling.ts';
 import { EMPTY_RUN } from '../../../runner/verdict/run-result.ts';
 import { SIMULATED_CALLS } from '../../../testkit/lab-test/lacking-calls.ts';
@@ -13,6 +13,7 @@ import type { Aspect } from '../../../testkit/lab-test/observed-run/observed-run
 import type { Original } from '../../../testkit/lab-test/original.ts';
 import type { TestRun } from '../../../testkit/lab-test/test-run.ts';
 import { withRemark } from '../../../testkit/lab-test/worded.ts';
+import type { Originals } from '../build/go-test/originals.ts';
 import { heldFiles } from '../handout/held-files.ts';
 import { blameNatively, type NativeReplay } from '../native/blame-natively.ts';
 import { drawnHolds } from '../native/hold-plan.ts';
@@ -20,18 +21,27 @@ import { recordOfPrints } from '../noted-run/noted-prints.ts';
 import type { Print } from '../wasm/machine/test-reports.ts';
 import type { OriginalRun } from './judge-original.ts';
 import type { BinaryRun } from './messages.ts';
-import { OriginalRunner, type RunnerOptions } from './original-runner.ts';
+import { OriginalRunner } from './original-runner.ts';
 import { runInPackage } from './package-runs.ts';
-
-interface PlayerOptions extends RunnerOptions {
-  submission: LoadedSubmission;
-  consoleFd: number | undefined;
-}
 
 const RECORDS: Partial<Record<Aspect, BinaryRun['records']>> = { events: 'events', record: 'events', steps: 'steps' };
 
-/** Answers the request for a run of a handout's own test, as a worker does for a port. Above it the two are alike. */
-export class OriginalPlayer {
+interface GoOriginals extends PlayableOriginals {
+  built: Originals;
+}
+
+/** Built tests, in the form in which a bundle has them. */
+export function playable(built: Originals): GoOriginals {
+  return {
+    built,
+    get digest() {
+      return built.digest;
+    },
+    newPlayer: (options) => new GoPlayer(options),
+  };
+}
+
+class GoPlayer implements OriginalsPlayer {
   readonly #options: PlayerOptions;
   readonly #runner: OriginalRunner;
 
@@ -47,7 +57,7 @@ export class OriginalPlayer {
   ): Promise<ResultMessage> {
     const { submission, consoleFd } = this.#options;
     const { originals, env, unlistedTests = [] } = submission.bundleOf(entry);
-    const built = known(originals, `tests of ${entry}`);
+    const { built } = known(originals, `tests of ${entry}`) as GoOriginals;
     const holds =
       variation?.strategy &&
       drawnHolds(

@@ -53,6 +53,7 @@ export async function originalsBundle(
   const [top, copy] = typeof from === 'string' ? [from] : [from.top, from];
   const home = (file: string) =>
     copy && file.startsWith(top + sep) ? copy.homeOf(relative(top, file).replaceAll(sep, '/')) : file;
+  const { playable } = await import('../go-test/original-player.ts');
   try {
     const originals = await buildOriginals(from, entry, options);
     const { codePath, inputs, machine, listedTests: built = [] } = originals;
@@ -61,7 +62,7 @@ export async function originalsBundle(
     return {
       codePath,
       inputs: inputs.map(home),
-      originals,
+      originals: playable(originals),
       unlistedTests: built.filter((name) => name.startsWith('Test') && !listed.some((test) => test.name === name)),
       readMap: () => stacksAtHome(originals.stackMap(showFrom), home, showFrom),
     };

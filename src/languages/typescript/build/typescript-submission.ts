@@ -190,10 +190,21 @@ export class TypeScriptSubmission implements Submission {
       const bundle = await cachedBuild({ family: 'bundle', extension: '.js', settings }, isAnew, () =>
         sandbox === undefined ? buildSubmission(request) : buildInSandbox(request, sandbox),
       );
-      bundles.set(entry.name, { ...bundle, readMap: () => new BundleSourceMap(bundle.map, showFrom) });
+      bundles.set(entry.name, { ...bundle, ...mapsOf(bundle.map, showFrom) });
     }
     return new LoadedSubmission(this.folder, labs, bundles);
   }
+}
+
+function mapsOf(map: string, showFrom: string): Pick<LabBundle, 'map' | 'readMap' | 'mapsAtHome'> {
+  return {
+    map,
+    readMap: () => new BundleSourceMap(map, showFrom),
+    mapsAtHome(home, from) {
+      const parsed = JSON.parse(map) as { sources: string[] };
+      return mapsOf(JSON.stringify({ ...parsed, sources: parsed.sources.map((path) => home(path)) }), from);
+    },
+  };
 }
 
 /** The place to start in a later part of a lab, if the module shows that the part is not begun. */
