@@ -37,22 +37,20 @@ export type ReadAnswer = z.input<typeof answerSchema>;
  * Reads what a student handed in, and unpacks it, where nothing else of this machine is in reach.
  *
  * @param repositories those in which a worktree or a shared clone has its commits. The reader finds them, and is started again.
+ * @returns `isSelfContained` if nothing outside {@link pathsOf} has had a say, or could have had one.
  * @throws LabsError when it cannot be read, also when it keeps its reader busy for ever.
  */
 export async function readInSandbox(
   upload: Upload,
   sandbox: Sandbox,
   repositories: readonly string[] = [],
-): Promise<SubmissionFiles> {
-  const { path, clone } = upload;
-  // A link in the place of `.git` could lead anywhere.
-  const git = clone === undefined ? [] : [join(clone, '.git')].filter((each) => !lstatSync(each).isSymbolicLink());
+): Promise<SubmissionFiles & { isSelfContained: boolean }> {
   const script = {
     name: 'sandboxed-reader.cjs',
     // The submission over the folder for temporary files: it may be in there.
     mounts: [
       { path: tmpdir(), as: 'empty' },
-      ...[path, ...git, ...repositories].map((each) => ({ path: each, as: 'readable' }) as const),
+      ...[...pathsOf(upload), ...repositories].map((each) => ({ path: each, as: 'readable' }) as const),
     ],
     environment: { TMPDIR: tmpdir() },
     // Base64 takes a third more, and names come on top.
@@ -66,7 +64,15 @@ export async function readInSandbox(
   if (more.length > 0 && repositories.length + more.length <= REPOSITORIES_MAX)
     return readInSandbox(upload, sandbox, [...repositories, ...more]);
   const contents = new Map(files.map(([name, base64]) => [name, Buffer.from(base64, 'base64')]));
-  return { files: contents, digest: digestOf(contents), ...facts };
+  const isSelfContained = sandbox.hasBubblewrap && repositories.length + absentRepositories.length === 0;
+  return { files: contents, digest: digestOf(contents), ...facts, isSelfContained };
+}
+
+/** The files and folders that the reader sees of an upload. */
+export function pathsOf({ path, clone }: Upload): string[] {
+  // A link in the place of `.git` could lead anywhere.
+  const git = clone === undefined ? [] : [join(clone, '.git')].filter((each) => !lstatSync(each).isSymbolicLink());
+  return [path, ...git];
 }
 
 /** A student may have chosen the path, so it must lead to a folder of Git, and through no link. */

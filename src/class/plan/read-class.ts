@@ -8,6 +8,7 @@ import { YEARS } from '../../labs/courses/years.ts';
 import { isTooOld } from '../../languages/go/release/versions.ts';
 import type { MitHandout } from '../../languages/handouts.ts';
 import { HANDOUTS } from '../../languages/list.ts';
+import { allowsCache } from '../../round/plan/allows-cache.ts';
 import { labTreeOf } from '../../round/plan/workspace.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { isPortOf } from '../../testkit/lab-test/lab-test.ts';
@@ -101,6 +102,7 @@ function collectOptions({ spec, out, workers }: GradePlan, intake: Intake): Coll
     labs: entriesOf(courseOfSpec(spec)),
     codeFolder: join(out.path, 'code'),
     jobs: workers.jobs,
+    usesCache: allowsCache({}),
   };
 }
 

@@ -63,7 +63,7 @@ function migratedEntries(entries: readonly StoredEntry[]): ClassEntry[] {
 }
 
 /** The selections of an upload's files that a run may have kept. */
-interface UploadForms<Files> {
+export interface UploadForms<Files> {
   /** What a run keeps today. */
   own: Files;
   /** Also the files that the platform has added. */
