@@ -53,7 +53,7 @@ export class Tester extends EventEmitter {
     this.project = project;
     this.grid = new ResultGrid(project.plannedRuns, project.parts, project.rules);
     // A search takes turns with the student's code and the reference.
-    this.#workers = new IdleWorkers(Math.max(2, project.jobs));
+    this.#workers = new IdleWorkers(Math.max(2, project.jobs), { outlivesEdits: true });
     this.#noteStubs();
   }
 

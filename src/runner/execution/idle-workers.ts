@@ -1,6 +1,6 @@
 import type { Answer as ScriptAnswer } from '../../base/sandbox/sandboxed-script.ts';
 import type { FromWorker } from './messages.ts';
-import { type Exchange, type OnProgress, type Worker, WorkerProcess } from './worker-process.ts';
+import { type Exchange, type OnProgress, type Worker, type WorkerOptions, WorkerProcess } from './worker-process.ts';
 
 /** The worker that somebody needs. */
 export interface WorkerRequest {
@@ -48,6 +48,8 @@ function holdsMemory(outcome: Exchange<unknown>): boolean {
   return 'message' in outcome && (outcome.message as MemoryNote).holdsMemory === true;
 }
 
+type SharedOptions = Pick<WorkerOptions, 'outlivesEdits'>;
+
 interface Idle {
   process: WorkerProcess;
   request: WorkerRequest;
@@ -57,6 +59,7 @@ interface Idle {
 /** Keeps worker processes between their uses. A new one spends half of a short part compiling the harness and Go's library. */
 export class IdleWorkers implements WorkerSource {
   readonly #idleMax: number;
+  readonly #options: SharedOptions;
   readonly #all = new Set<WorkerProcess>();
   /** The one that was used last is last. */
   #idle: Idle[] = [];
@@ -65,7 +68,8 @@ export class IdleWorkers implements WorkerSource {
   #isClosed = false;
 
   /** @param idleMax number of idle workers of each script above which the oldest one ends. */
-  constructor(idleMax: number) {
+  constructor(idleMax: number, options: SharedOptions = {}) {
+    this.#options = options;
     this.#idleMax = idleMax;
   }
 
@@ -75,7 +79,7 @@ export class IdleWorkers implements WorkerSource {
 
   take(request: WorkerRequest): Worker {
     const idle = this.#takeIdle(request);
-    const process = idle ?? new WorkerProcess({ ...request, consoleFd: undefined });
+    const process = idle ?? new WorkerProcess({ ...request, ...this.#options, consoleFd: undefined });
     // It would displace a worker that has optimised much more of the harness.
     const isDisposable = request.isExclusive === true && idle === undefined;
     this.#all.add(process);

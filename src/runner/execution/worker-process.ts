@@ -2,14 +2,7 @@ import { type ChildProcess, fork } from 'node:child_process';
 import { writeSync } from 'node:fs';
 import type { Readable } from 'node:stream';
 import { childEnvironment } from '../../base/child-environment.ts';
-import {
-  LASTING_CODE,
-  LITTLE_GARBAGE,
-  MANY_INSTANCES,
-  profiling,
-  SHORT_LIVED_CODE,
-  YOUNG_GARBAGE,
-} from '../../base/engine-options.ts';
+import { LASTING_CODE, LITTLE_GARBAGE, profiling, SHORT_LIVED_CODE, YOUNG_GARBAGE } from '../../base/engine-options.ts';
 import { EXIT } from '../../base/errors.ts';
 import {
   brokenInstallation,
@@ -62,6 +55,8 @@ export interface WorkerOptions {
   script?: string;
   /** True if memory matters more than speed. */
   isLean?: boolean;
+  /** True if it may run the student's code again after an edit. */
+  outlivesEdits?: boolean;
 }
 
 /** A worker's first word to its parent. Until then, it has run no code but ours. */
@@ -88,16 +83,10 @@ export class WorkerProcess implements Worker {
   #death: WorkerDeath | undefined;
   #isClosed = false;
 
-  constructor({ memoryMb, consoleFd, script = 'worker.cjs', isLean }: WorkerOptions) {
-    const garbage = isLean ? LITTLE_GARBAGE : [...YOUNG_GARBAGE, ...LASTING_CODE];
+  constructor({ memoryMb, consoleFd, script = 'worker.cjs', isLean, outlivesEdits }: WorkerOptions) {
+    const garbage = isLean ? LITTLE_GARBAGE : [...YOUNG_GARBAGE, ...(outlivesEdits ? LASTING_CODE : [])];
     this.#child = fork(packagePath('dist', 'program', script), [String(process.pid)], {
-      execArgv: [
-        ...SHORT_LIVED_CODE,
-        ...MANY_INSTANCES,
-        ...garbage,
-        ...profiling(),
-        `--max-old-space-size=${memoryMb}`,
-      ],
+      execArgv: [...SHORT_LIVED_CODE, ...garbage, ...profiling(), `--max-old-space-size=${memoryMb}`],
       env: childEnvironment(),
       stdio: ['ignore', consoleFd ?? 'ignore', 'pipe', 'ipc', 'pipe'],
     });

@@ -4,4 +4,8 @@ import { IdleWorkers, REST_MS } from '../idle-workers.ts';
 import { usualJobs } from '../usual-jobs.ts';
 import { serveWorkers } from './serve-workers.ts';
 
-void serveWorkers(known(process.argv[2], 'path of the socket'), new IdleWorkers(usualJobs()), REST_MS);
+void serveWorkers(
+  known(process.argv[2], 'path of the socket'),
+  new IdleWorkers(usualJobs(), { outlivesEdits: true }),
+  REST_MS,
+);
