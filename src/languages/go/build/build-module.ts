@@ -132,7 +132,7 @@ function libraryFor(
 /** A digest of everything that a module depends on, beside the submission. */
 export function buildDigest(toolchain: Toolchain, withFiles: boolean, isNative = false): string {
   if (isNative) return digestOf(ownDigest(), toolchain.identity);
-  const settings = [toolchain.identity, GO_SETTINGS, isRewritten(toolchain), patchedLibrary(toolchain, withFiles)];
+  const settings = [toolchain.identity, GO_SETTINGS, isRewritten(toolchain), withFiles];
   return digestOf(ownDigest(), JSON.stringify(settings));
 }
 

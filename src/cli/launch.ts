@@ -1,0 +1,40 @@
+// The first code of every command. It is bundled by itself, and must stay small.
+
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { pathToFileURL } from 'node:url';
+import { Script } from 'node:vm';
+import { buildId } from '../base/build-id.ts';
+import { packagePath } from '../base/package-path.ts';
+import { digestOf, LastAnswer, openCache } from '../runner/submission/cache.ts';
+import { orNothing } from '../runner/submission/or-nothing.ts';
+import type * as Main from './main.ts';
+
+/** Commands that a student repeats after every edit. */
+const REPEATED = ['test', 'go', 'explain', 'replay', 'list'];
+/** So many runs of a command add the functions that they have called to its bytecode. The first may have ended early. */
+const LEARNING_RUNS = 3;
+
+/** Loads the command line. The usual commands get it as one script with kept bytecode, which saves a third of their CPU time. */
+export function loadMain([, , command = '', ...words]: readonly string[]): Promise<typeof Main> {
+  const cache = REPEATED.includes(command) && !words.includes('--no-cache') ? orNothing(openCache) : undefined;
+  if (cache === undefined) return import(pathToFileURL(packagePath('dist', 'program', 'main.js')).href);
+  const path = packagePath('dist', 'program', 'main-script.js');
+  const script = compile(path, new LastAnswer(cache, 'bytecode', [path, command]));
+  return script.runInThisContext()(createRequire(path), pathToFileURL(path).href);
+}
+
+/**
+ * Node's own compile cache has only the top level of each module, because it is written before any function is called.
+ *
+ * @param kept its first byte counts the runs that have added to it.
+ */
+function compile(filename: string, kept: LastAnswer): Script {
+  const build = digestOf(buildId());
+  const found = kept.find(build);
+  const script = new Script(readFileSync(filename, 'utf8'), { filename, cachedData: found?.subarray(1) });
+  const runs = script.cachedDataRejected ? 0 : (found?.[0] ?? 0);
+  if (runs < LEARNING_RUNS)
+    process.once('exit', () => kept.keep(build, Buffer.concat([Buffer.of(runs + 1), script.createCachedData()])));
+  return script;
+}
