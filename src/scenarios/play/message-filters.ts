@@ -1,8 +1,8 @@
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { MessageFilter } from '../../sdk/scenario.ts';
+import { RaftMethods } from '../../testkit/raft/messages/raft-methods.ts';
 import { expectFields, type Fields } from '../expect-value.ts';
 import { Filter, type FilteredRun } from './filter.ts';
-import { RaftMethods } from './raft-methods.ts';
 
 export const FILTER_FIELDS: Fields<MessageFilter> = {
   kind: ["'request' or 'reply'", (value) => value === 'request' || value === 'reply'],

@@ -1,7 +1,7 @@
+import type { RunEnd, WatchedFacts, Watcher } from './watchers.ts';
 import type { Rpc } from '../../harness/network/rpc.ts';
 import { EVENT, type NodeEvent } from '../../harness/nodes/protocol.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import type { Observer } from '../../harness/observer.ts';
 import type { Clock } from './failure.ts';
 
 /** A client's operation. */
@@ -38,7 +38,7 @@ export function endOfHangWindow(calls: readonly TimedCall[], lastFaultMs: number
 }
 
 /** Follows the clients of a run, so that only the beginning of a hang has to be recorded. */
-export class HangWindow implements Observer {
+export class HangWindow implements Watcher {
   readonly #clock: Clock;
   readonly #calls: TimedCall[] = [];
   readonly #open = new Map<SimNode, TimedCall>();
@@ -51,10 +51,12 @@ export class HangWindow implements Observer {
     this.#clock = clock;
   }
 
-  /** The last event of the window; undefined if no call hangs, or the run has ended sooner. */
-  get lastEvent(): number | undefined {
+  /** The last event of the window, unless no call hangs, or the run has ended sooner. */
+  factsAt({ failure }: RunEnd): WatchedFacts {
+    if (failure?.kind !== 'liveness') return {};
     const endMs = endOfHangWindow(this.#calls, this.#lastFaultMs, this.#clock.nowMs);
-    return endMs === undefined ? undefined : this.#events[Math.ceil(endMs / 1_000)];
+    const hangShownAt = endMs === undefined ? undefined : this.#events[Math.ceil(endMs / 1_000)];
+    return hangShownAt === undefined ? {} : { hangShownAt };
   }
 
   onStepEnd(node: SimNode, { kind }: NodeEvent): void {

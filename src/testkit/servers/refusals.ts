@@ -1,7 +1,8 @@
+import { readNames, refusedRequest } from '../raft/messages/paper-names.ts';
+import { messageOf } from '../raft/messages/message.ts';
 import type { Rpc } from '../../harness/network/rpc.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Clock } from '../lab-test/failure.ts';
-import { withoutType } from '../lab-test/go-names.ts';
 
 /** The requests that one server has refused since it last got on. */
 export interface Refusals {
@@ -53,12 +54,15 @@ export class RefusalLog {
     if (refusals.same.askedAgainIn === 0) refusals.same.askedAgainIn = this.#clock.event;
   }
 
-  onReply({ from, to, method, args }: Rpc, value: string): void {
+  onReply(rpc: Rpc, value: string): void {
+    const { from, to, method } = rpc;
     const name = refusedRequest(method, value);
     if (name === undefined) return;
     const log = name === 'AppendEntries' ? this.#entries : this.#votes;
     const { event, nowMs } = this.#clock;
-    const question = `${from.id} ${/"prevLogIndex":\s*(\d+)/i.exec(args)?.[1] ?? event}`;
+    // Without a known prevLogIndex, no request counts as a repetition.
+    const index = readNames(messageOf(rpc), 'leader')?.index ?? Number.NaN;
+    const question = `${from.id} ${index >= 0 ? index : event}`;
     const known = log.get(to);
     const same =
       known?.same.question === question ? known.same : { question, count: 0, firstIn: event, askedAgainIn: 0 };
@@ -68,16 +72,3 @@ export class RefusalLog {
   }
 }
 
-/** Longer replies carry data, and refuse nothing. */
-const REFUSAL_CHARS_MAX = 200;
-const REQUESTS = ['AppendEntries', 'RequestVote'] as const;
-
-/**
- * The request of Raft that a reply refuses; undefined for any other reply. A reply without the fields of Figure 2 refuses if all its
- * flags are false.
- */
-export function refusedRequest(method: string, reply: string): (typeof REQUESTS)[number] | undefined {
-  if (reply.length > REFUSAL_CHARS_MAX || !reply.includes('false')) return undefined;
-  const [, flag = String(reply.includes('true'))] = /"(?:success|voteGranted)":\s*(true|false)/i.exec(reply) ?? [];
-  return flag === 'false' ? REQUESTS.find((each) => each === withoutType(method)) : undefined;
-}

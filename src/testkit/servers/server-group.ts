@@ -1,3 +1,5 @@
+import { watchRun } from '../lab-test/watchers.ts';
+import { PaxosWatch } from '../raft/paxos-watch.ts';
 import type { Rule } from '../../base/contract.ts';
 import { isPoor, type Link, USUAL_QUALITY } from '../../harness/network/link.ts';
 import { NodeError, type SimNode } from '../../harness/nodes/sim-node.ts';
@@ -44,6 +46,7 @@ export class ServerGroup extends Cluster {
     // The course's tester cannot see what Raft applies to a service.
     this.log = log ?? observingBeyondCourse(world, 'further check', new AppliedLog(world));
     this.watch = new GroupWatch(world, servers, this.log);
+    watchRun(world, PaxosWatch);
     world.groups.add(this);
     for (const server of servers) world.boot(server);
   }

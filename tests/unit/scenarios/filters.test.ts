@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { packedBytes } from '../../../src/base/packed-text.ts';
 import { hasValueWith, hasWord } from '../../../src/scenarios/play/has-value-with.ts';
-import { RaftMethods } from '../../../src/scenarios/play/raft-methods.ts';
+import { RaftMethods } from '../../../src/testkit/raft/messages/raft-methods.ts';
 
 const snapshot = (command) => JSON.stringify({ lastIncludedIndex: 1, commands: [JSON.stringify(command)] });
 const inGo = (text) => packedBytes(Buffer.from(text).toString('latin1'));

@@ -4,11 +4,13 @@ import { type Call, type CallKind, callOf, type Meanings, NO_MEANINGS, type Send
 import { isShort, type Message } from './message.ts';
 import { type Fields, numberAt, parseMessage } from './parse-message.ts';
 
-const KINDS = new Map<string, CallKind>([
-  ['RequestVote', 'vote'],
-  ['AppendEntries', 'append'],
-  ['InstallSnapshot', 'snapshot'],
-]);
+export type RaftMethod = 'RequestVote' | 'AppendEntries' | 'InstallSnapshot';
+
+const KINDS: Readonly<Record<RaftMethod, CallKind>> = {
+  RequestVote: 'vote',
+  AppendEntries: 'append',
+  InstallSnapshot: 'snapshot',
+};
 
 const TERMS: Meanings = { ...NO_MEANINGS, term: 'term', replyTerm: 'term' };
 
@@ -26,11 +28,21 @@ const NAMES: Record<CallKind, Meanings> = {
   snapshot: { ...TERMS, index: 'lastIncludedIndex', logTerm: 'lastIncludedTerm' },
 };
 
+/** Longer replies carry data, and refuse nothing. */
+const REFUSAL_CHARS_MAX = 200;
+
 const VOTE_FIELDS = 'candidateId,lastLogIndex,lastLogTerm,term';
 
-/** The RPC of the paper whose name a message has, whatever its fields are. */
+/** The RPC of the paper whose name a method has. */
+export function namedMethod(method: string): RaftMethod | undefined {
+  const name = withoutType(method);
+  return Object.hasOwn(KINDS, name) ? (name as RaftMethod) : undefined;
+}
+
+/** The same for a message, whatever its fields are. */
 export function namedKind({ method }: Message): CallKind | undefined {
-  return KINDS.get(withoutType(method));
+  const name = namedMethod(method);
+  return name && KINDS[name];
 }
 
 /** Reads those fields of a request that have the paper's names. A leader's request may lack any of them, even the term. */
@@ -87,4 +99,15 @@ function hasEntries({ args }: Message, { term, prevLogIndex, leaderCommit, entri
 /** Some logs begin with index 0, and end with index −1 while they are empty. */
 function isIndex(value: unknown): value is number {
   return value === -1 || isWhole(value);
+}
+
+/**
+ * The request of Raft that a reply refuses; undefined for any other reply. A reply without the fields of Figure 2 refuses if all its
+ * flags are false.
+ */
+export function refusedRequest(method: string, reply: string): RaftMethod | undefined {
+  if (reply.length > REFUSAL_CHARS_MAX || !reply.includes('false')) return undefined;
+  const [, flag = String(reply.includes('true'))] = /"(?:success|voteGranted)":\s*(true|false)/i.exec(reply) ?? [];
+  const name = flag === 'false' ? namedMethod(method) : undefined;
+  return name === 'InstallSnapshot' ? undefined : name;
 }

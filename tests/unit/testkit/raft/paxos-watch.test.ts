@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { PaxosWatch } from '../../../src/testkit/lab-test/paxos-watch.ts';
+import { PaxosWatch } from '../../../../src/testkit/raft/paxos-watch.ts';
 
 const prepare = ['{"n":2,"slot":1}', '{"ok":true,"np":2,"accepted":[]}'];
 const decided = ['{"n":2,"slot":0}', '{"ok":true,"np":2}'];
@@ -28,5 +28,6 @@ test.each([
   const watch = new PaxosWatch();
   const ends = { from: { kind }, to: { kind: 'server' } };
   for (const [args, reply] of exchanges) watch.onReply({ ...ends, args }, reply);
-  expect(watch.hasSeenPaxos).toBe(isPaxos);
+  expect(watch.factsAt({ status: 'passed' })).toEqual(isPaxos ? { passesWithPaxos: true } : {});
+  expect(watch.factsAt({ status: 'failed' })).toEqual({});
 });

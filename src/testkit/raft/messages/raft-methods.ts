@@ -1,14 +1,11 @@
-import { orElse } from '../../base/or-else.ts';
-import type { Rpc } from '../../harness/network/rpc.ts';
-import { EFFECT } from '../../harness/nodes/effects/format.ts';
-import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import type { Observer } from '../../harness/observer.ts';
-import type { RaftState } from '../../sdk/raft.ts';
-import { withoutType } from '../../testkit/lab-test/go-names.ts';
-import { contentsOf } from '../../testkit/raft/messages/contents.ts';
-
-const METHODS = ['RequestVote', 'AppendEntries', 'InstallSnapshot'] as const;
-type RaftMethod = (typeof METHODS)[number];
+import { namedMethod, type RaftMethod } from './paper-names.ts';
+import { orElse } from '../../../base/or-else.ts';
+import type { Rpc } from '../../../harness/network/rpc.ts';
+import { EFFECT } from '../../../harness/nodes/effects/format.ts';
+import type { SimNode } from '../../../harness/nodes/sim-node.ts';
+import type { Observer } from '../../../harness/observer.ts';
+import type { RaftState } from '../../../sdk/raft.ts';
+import { contentsOf } from './contents.ts';
 
 const ROLE = new RegExp(`^${EFFECT.role}(\\d+)\\t([01])$`, 'gm');
 /** A program can invent any number of messages. */
@@ -62,8 +59,7 @@ export class RaftMethods implements Observer {
   #read(rpc: Rpc): RaftMethod | undefined {
     if (!this.#groups.some((group) => group.includes(rpc.from) && group.includes(rpc.to))) return undefined;
     this.#hasSent = true;
-    const name = withoutType(rpc.method);
-    const method = METHODS.find((each) => each === name) ?? this.#byContent(rpc);
+    const method = namedMethod(rpc.method) ?? this.#byContent(rpc);
     this.#hasVotes ||= method === 'RequestVote';
     return method;
   }

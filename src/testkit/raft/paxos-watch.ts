@@ -1,5 +1,5 @@
+import type { RunEnd, WatchedFacts, Watcher } from '../lab-test/watchers.ts';
 import type { Rpc } from '../../harness/network/rpc.ts';
-import type { Observer } from '../../harness/observer.ts';
 
 /** The first election is over long before so many replies, and its messages are short. */
 const REPLIES_MAX = 60;
@@ -18,10 +18,14 @@ const NUMBERS_MAX = 3;
  * `{from, to, args}`, or one in a promise, such as a term. We accept that, because such messages come too close to a
  * vote in Raft, and an honest student must not be listed.
  */
-export class PaxosWatch implements Observer {
-  hasSeenPaxos = false;
+export class PaxosWatch implements Watcher {
+  #hasSeenPaxos = false;
   #replies = 0;
   readonly #promisedRounds = new Set<number>();
+
+  factsAt({ status }: RunEnd): WatchedFacts {
+    return status === 'passed' && this.#hasSeenPaxos ? { passesWithPaxos: true } : {};
+  }
 
   onReply({ from, to, args }: Rpc, value: string): void {
     if (from.kind !== to.kind || ++this.#replies > REPLIES_MAX) return;
@@ -33,7 +37,7 @@ export class PaxosWatch implements Observer {
     const isPromise = reply.lists === 1 && reply.numbers.length === 1 && request.numbers.includes(1);
     for (const n of rounds) {
       if (isPromise) this.#promisedRounds.add(n);
-      else if (reply.lists === 0 && this.#promisedRounds.has(n)) this.hasSeenPaxos = true;
+      else if (reply.lists === 0 && this.#promisedRounds.has(n)) this.#hasSeenPaxos = true;
     }
   }
 }
