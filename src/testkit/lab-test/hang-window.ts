@@ -1,8 +1,8 @@
-import type { RunEnd, WatchedFacts, Watcher } from './watchers.ts';
 import type { Rpc } from '../../harness/network/rpc.ts';
 import { EVENT, type NodeEvent } from '../../harness/nodes/protocol.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Clock } from './failure.ts';
+import type { RunEnd, WatchedFacts, Watcher } from './watchers.ts';
 
 /** A client's operation. */
 export interface TimedCall {

@@ -1,5 +1,5 @@
-import type { RunEnd, WatchedFacts, Watcher } from '../lab-test/watchers.ts';
 import type { Rpc } from '../../harness/network/rpc.ts';
+import type { RunEnd, WatchedFacts, Watcher } from '../lab-test/watchers.ts';
 
 /** The first election is over long before so many replies, and its messages are short. */
 const REPLIES_MAX = 60;

@@ -1,8 +1,8 @@
-import { readNames, refusedRequest } from '../raft/messages/paper-names.ts';
-import { messageOf } from '../raft/messages/message.ts';
 import type { Rpc } from '../../harness/network/rpc.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Clock } from '../lab-test/failure.ts';
+import { messageOf } from '../raft/messages/message.ts';
+import { readNames, refusedRequest } from '../raft/messages/paper-names.ts';
 
 /** The requests that one server has refused since it last got on. */
 export interface Refusals {
@@ -71,4 +71,3 @@ export class RefusalLog {
     log.set(to, { ...before, count: before.count + 1, lastIn: event, from, same });
   }
 }
-

@@ -1,5 +1,3 @@
-import { watchRun } from '../lab-test/watchers.ts';
-import { PaxosWatch } from '../raft/paxos-watch.ts';
 import type { Rule } from '../../base/contract.ts';
 import { isPoor, type Link, USUAL_QUALITY } from '../../harness/network/link.ts';
 import { NodeError, type SimNode } from '../../harness/nodes/sim-node.ts';
@@ -9,7 +7,9 @@ import type { RaftState } from '../../sdk/raft.ts';
 import { observingBeyondCourse } from '../lab-test/checks.ts';
 import { isWhole } from '../lab-test/is-whole.ts';
 import type { Observation } from '../lab-test/observations/observation.ts';
+import { watchRun } from '../lab-test/watchers.ts';
 import { electionSafety, leaderElection } from '../raft/contract.ts';
+import { PaxosWatch } from '../raft/paxos-watch.ts';
 import { AppliedLog } from './applied-log.ts';
 import { ANSWER_MS } from './await-answer.ts';
 import { Cluster, idsOf } from './cluster.ts';

@@ -1,6 +1,5 @@
-import { watchedFacts, watchRun } from '../../../src/testkit/lab-test/watchers.ts';
-
 import { expect, test } from 'vitest';
+import { watchedFacts, watchRun } from '../../../src/testkit/lab-test/watchers.ts';
 
 class Watcher {
   factsAt = ({ failure }) => (failure ? { hangShownAt: 7 } : {});

@@ -1,4 +1,3 @@
-import { namedMethod, type RaftMethod } from './paper-names.ts';
 import { orElse } from '../../../base/or-else.ts';
 import type { Rpc } from '../../../harness/network/rpc.ts';
 import { EFFECT } from '../../../harness/nodes/effects/format.ts';
@@ -6,6 +5,7 @@ import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
 import type { RaftState } from '../../../sdk/raft.ts';
 import { contentsOf } from './contents.ts';
+import { namedMethod, type RaftMethod } from './paper-names.ts';
 
 const ROLE = new RegExp(`^${EFFECT.role}(\\d+)\\t([01])$`, 'gm');
 /** A program can invent any number of messages. */

@@ -4,7 +4,7 @@ import { plantedHistory, store } from '../../../../packages/porcupine-ts/tests/p
 import { holds, seeds } from '../../../../packages/porcupine-ts/tests/property.ts';
 import { describeKv } from '../../../../src/checker/kv-history.ts';
 import { expectLinearizable } from '../../../../src/testkit/key-value/expect-linearizable.ts';
-import { verdict } from '../../testkit/raft/raft-events.ts';
+import { verdict } from '../raft/raft-events.ts';
 
 const precedes = (a, b) => a.returnAt < b.callAt;
 const partsOf = (get) => get.output?.match(/[^;]*;/g) ?? [];

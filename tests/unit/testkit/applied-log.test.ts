@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { AppliedLog } from '../../../src/testkit/servers/applied-log.ts';
 import { lagOf } from '../../../src/testkit/servers/lag.ts';
-import { RaftEvents, verdict } from '../testkit/raft/raft-events.ts';
+import { RaftEvents, verdict } from './raft/raft-events.ts';
 
 /** A group whose servers 0 and 1 have applied a, b, c and d. */
 function group(): { events: RaftEvents; log: AppliedLog } {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Observer } from '../../../src/harness/observer.ts';
 import { AppliedLog } from '../../../src/testkit/servers/applied-log.ts';
 import { CommitCheck } from '../../../src/testkit/servers/commit-check.ts';
-import { RaftEvents, verdict } from '../testkit/raft/raft-events.ts';
+import { RaftEvents, verdict } from './raft/raft-events.ts';
 
 /** A group of two servers and a client, with the check of the client's answers. */
 function group() {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { brokenInRaft } from '../../../src/testkit/raft/lemmas/proofs.ts';
-import { BROKEN_RULES, mistakeOf, recordedRun } from '../../scenario/search/broken-rules.ts';
+import { brokenInRaft } from '../../../../src/testkit/raft/lemmas/proofs.ts';
+import { BROKEN_RULES, mistakeOf, recordedRun } from '../../../scenario/search/broken-rules.ts';
 
 test.each(Object.entries(BROKEN_RULES).flatMap(([rule, ids]) => ids.map((id) => [id, rule] as const)))(
   'the story of %s shows that it breaks the rule %s',

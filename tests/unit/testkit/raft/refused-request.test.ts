@@ -1,5 +1,5 @@
-import { refusedRequest } from '../../../src/testkit/raft/messages/paper-names.ts';
 import { expect, test } from 'vitest';
+import { refusedRequest } from '../../../../src/testkit/raft/messages/paper-names.ts';
 
 test.each([
   ['Raft.AppendEntries', '{"Term":2,"Success":false,"Conflict":true}', 'AppendEntries'],

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { KvHistory } from '../../../../src/checker/kv-history.ts';
 import { expectLinearizable } from '../../../../src/testkit/key-value/expect-linearizable.ts';
-import { verdict } from '../../testkit/raft/raft-events.ts';
+import { verdict } from '../raft/raft-events.ts';
 
 /** A history written as steps: `put x`, `append x`, `get x`. Each is done before the next one begins. */
 function oneAfterTheOther(...steps: string[]): unknown {
