@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { mutantsOf } from '../../scripts/mutants.mjs';
-import { GO_SOURCES } from '../../src/languages/go/build/go-sources.ts';
+import { GO_SOURCES, LIBRARY_SOURCES } from '../../src/languages/go/build/go-sources.ts';
 import { sourceFiles } from '../../src/languages/go/build/source-files.ts';
 import { codeLines } from './code-lines.mjs';
 
@@ -43,7 +43,7 @@ function withFunctions(lines) {
 
 /** The names that can be reached from our testers. Functions of one name count as one. */
 function usedNames(lines) {
-  const ours = [...sourceFiles(GO_SOURCES)].flatMap(
+  const ours = [...sourceFiles(GO_SOURCES), ...sourceFiles(LIBRARY_SOURCES)].flatMap(
     (path) => readFileSync(path, 'utf8').match(/(?<=\.)[A-Z]\w*/g) ?? [],
   );
   // Lines outside of functions have no owner. The loop also visits the names that it adds.

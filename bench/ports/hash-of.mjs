@@ -16,4 +16,5 @@ export function hashOfFiles(top, folders) {
 }
 
 /** @param {string} clone a built clone of labs. */
-export const hashOfBuild = (clone) => hashOfFiles(clone, ['dist', 'src/languages/go/guest']);
+export const hashOfBuild = (clone) =>
+  hashOfFiles(clone, ['dist', 'src/languages/go/guest', 'src/languages/go/release/guest']);

@@ -38,10 +38,11 @@ export function drawNaming(random) {
 
 /** The texts of our code that is linked with a solution. @type {(extension: string) => string[]} */
 const sdkSources = remembered((extension) =>
-  ['src/sdk', 'src/languages/go/guest', 'src/languages/go/guest-trace'].flatMap((folder) =>
-    filesBelow(packagePath(folder))
-      .filter((file) => file.endsWith(extension) && !file.endsWith('.d.ts'))
-      .map((file) => readFileSync(packagePath(folder, file), 'utf8')),
+  ['src/sdk', 'src/languages/go/guest', 'src/languages/go/guest-trace', 'src/languages/go/release/guest'].flatMap(
+    (folder) =>
+      filesBelow(packagePath(folder))
+        .filter((file) => file.endsWith(extension) && !file.endsWith('.d.ts'))
+        .map((file) => readFileSync(packagePath(folder, file), 'utf8')),
   ),
 );
 

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { shortenJumps } from '../../src/languages/go/build/rewrite/shorten-jumps.ts';
+import { shortenJumps } from '../../src/languages/go/release/rewrite/shorten-jumps.ts';
 import { encoded } from '../../src/languages/go/wasm/wasm-format.ts';
 import { compileModule, instantiate } from '../../src/languages/go/wasm/web-assembly.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { copyShorter } from '../../src/languages/go/build/rewrite/function-writer.ts';
+import { copyShorter } from '../../src/languages/go/release/rewrite/function-writer.ts';
 import { Writer } from '../../src/languages/go/wasm/wasm-format.ts';
 
 const plain = (hex: string): string => hex.replaceAll(' ', '');

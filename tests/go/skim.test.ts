@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { skim } from '../../src/languages/go/build/rewrite/skim.ts';
-import { OP } from '../../src/languages/go/build/rewrite/wasm-instructions.ts';
+import { skim } from '../../src/languages/go/release/rewrite/skim.ts';
+import { OP } from '../../src/languages/go/release/rewrite/wasm-instructions.ts';
 import { encoded } from '../../src/languages/go/wasm/wasm-format.ts';
 
 const number = fc.oneof(fc.constantFrom(OP.call, OP.i64Const), fc.nat()).map((value) => [...encoded(value)]);

@@ -15,7 +15,7 @@ import { handout2026 } from '../../go/handout-2026.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { useOwnCache } from '../../own-cache.ts';
 import { buggyReference } from '../../scenario/search/buggy.ts';
-import { SEED } from '../runner/submission/edits/drawn-edits.ts';
+import { SEED } from '../languages/go/edits/drawn-edits.ts';
 
 useOwnCache();
 

@@ -3,8 +3,8 @@ import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { readFunction } from '../../../src/languages/go/build/rewrite/go-function.ts';
-import { shortenJumps } from '../../../src/languages/go/build/rewrite/shorten-jumps.ts';
+import { readFunction } from '../../../src/languages/go/release/rewrite/go-function.ts';
+import { shortenJumps } from '../../../src/languages/go/release/rewrite/shorten-jumps.ts';
 import { mapSections, Reader, SECTION } from '../../../src/languages/go/wasm/wasm-format.ts';
 import { hasGo } from '../../go/has-go.ts';
 

@@ -5,19 +5,19 @@ import { packagePath } from '../../../base/package-path.ts';
 import type { Sandbox } from '../../../base/sandbox/sandbox.ts';
 import { whileBuilding } from '../../../base/share-cores.ts';
 import { cacheFolder, digestOf, findCached, writeCached } from '../../../runner/submission/cache.ts';
-import { patchedLibrary } from '../patches/patched-library.ts';
+import { nativeLibrary } from '../release/patches/native/native-library.ts';
+import { patchedLibrary } from '../release/patches/patched-library.ts';
 import { isTested } from '../release/versions.ts';
 import { GO_SETTINGS } from '../wasm/go-host.ts';
 import { commonModulesFolder, fetchCommonModules } from './common-modules.ts';
 import { compileGo } from './compile.ts';
 import { COMPILE_SCRIPT, compileInSandbox } from './compile-in-sandbox.ts';
 import type { Compiled, CompileRequest } from './compile-request.ts';
-import { goSources } from './go-sources.ts';
+import { goSources, LIBRARY_SOURCES } from './go-sources.ts';
 import { type GoTarget, isNative, isTestTarget, staffOf } from './go-target.ts';
 import { modulePackages } from './module-packages.ts';
 import { compileLibrary } from './native/compile-library.ts';
 import { NATIVE_ROOT, nativeFlags, requireCCompiler } from './native/native-build.ts';
-import { nativeLibrary } from './native/native-library.ts';
 import { tracedFiles } from './native/trace.ts';
 import { usesHttp, usesSockets } from './network-use.ts';
 import { preparationTool } from './preparation-tool.ts';
@@ -140,7 +140,10 @@ let own: string | undefined;
 
 /** A digest of our part in a build. The script holds the whole build, with the rewriter. */
 function ownDigest(): string {
-  own ??= digestOf(readFileSync(packagePath('dist', COMPILE_SCRIPT)), ...[...goSources()].flat());
+  own ??= digestOf(
+    readFileSync(packagePath('dist', COMPILE_SCRIPT)),
+    ...[...goSources(), ...goSources('', LIBRARY_SOURCES)].flat(),
+  );
   return own;
 }
 

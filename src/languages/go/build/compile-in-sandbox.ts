@@ -7,7 +7,7 @@ import { type Mount, type ProgramLimits, type Sandbox, SYSTEM_PROGRAMS } from '.
 import { askScript } from '../../../base/sandbox/sandboxed-script.ts';
 import { unfinishedBuild } from '../../../runner/submission/unfinished-build.ts';
 import type { Compiled, CompileRequest } from './compile-request.ts';
-import { GO_SOURCES } from './go-sources.ts';
+import { GO_SOURCES, LIBRARY_SOURCES } from './go-sources.ts';
 import { isNative, staffOf } from './go-target.ts';
 
 /** The name in `dist` of the script that compiles. */
@@ -44,6 +44,7 @@ export async function compileInSandbox(
     toolchain.root,
     sources,
     GO_SOURCES,
+    LIBRARY_SOURCES,
     preparationTool,
     ...packages,
     commonModules,

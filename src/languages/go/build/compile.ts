@@ -2,6 +2,11 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'n
 import { join } from 'node:path';
 import { digestOf, findCached, writeCached } from '../../../runner/submission/cache.ts';
 import type { BuildPaths } from '../../../runner/submission/cached-build.ts';
+import { instrument } from '../release/instrument/instrument.ts';
+import { readListing, withoutListing } from '../release/instrument/listing.ts';
+import { NAME_SECTION, readFunctions } from '../release/instrument/module-functions.ts';
+import { shortenJumps } from '../release/rewrite/shorten-jumps.ts';
+import { splitModule } from '../release/split/split-module.ts';
 import { mapSections, Reader, SECTION } from '../wasm/wasm-format.ts';
 import {
   exhaustedMachine,
@@ -18,16 +23,11 @@ import { isAvailable } from './find-modules.ts';
 import { buildPaths, GoCommand } from './go-command.ts';
 import { isNative, isTestTarget, type OriginalsTarget } from './go-target.ts';
 import { requireGuarded, withListedFiles } from './go-test/graded-build.ts';
-import { instrument } from './instrument/instrument.ts';
-import { readListing, withoutListing } from './instrument/listing.ts';
-import { NAME_SECTION, readFunctions } from './instrument/module-functions.ts';
 import { isIn, readModuleFile } from './module-file.ts';
 import { withRealPaths } from './native/native-build.ts';
 import { type Extra, makeOverlay, type Overlay, ownName } from './overlay.ts';
 import { lackingMakers } from './own-lab/makers-file.ts';
-import { shortenJumps } from './rewrite/shorten-jumps.ts';
 import { calledPackages } from './signatures/tester-calls.ts';
-import { splitModule } from './split/split-module.ts';
 import { FEW_THREADS, type Toolchain } from './toolchain.ts';
 import { inWorkFolder } from './work-folder.ts';
 

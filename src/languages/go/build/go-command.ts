@@ -5,6 +5,7 @@ import { isAbsolute, join, resolve, sep } from 'node:path';
 import { machineTrouble } from '../../../base/machine-trouble.ts';
 import { watchProcess } from '../../../base/sandbox/process-tree.ts';
 import type { BuildPaths } from '../../../runner/submission/cached-build.ts';
+import { listingFlags } from '../release/instrument/listing.ts';
 import { minorVersion } from '../release/versions.ts';
 import { exhaustedMachine } from './build-error.ts';
 import { callGo } from './call-go.ts';
@@ -14,7 +15,6 @@ import { folderOf, hasOurMain, isNative, isTestTarget, needsVet, type OriginalsT
 import { FILE_FIELDS, type ListedPackage, parsePackages, SYSTEMS } from './go-test/go-list.ts';
 import { usualVetFlags } from './go-test/go-vet.ts';
 import { type PlainBuild, requireVetted, testsCompileForLinux } from './go-test/graded-build.ts';
-import { listingFlags } from './instrument/listing.ts';
 import { isIn, withLocalImports } from './module-file.ts';
 import { nativeFlags, programFlags } from './native/native-build.ts';
 import { type Overlay, ownName } from './overlay.ts';

@@ -3,16 +3,20 @@ import { join } from 'node:path';
 import { assert } from '../../../base/assert.ts';
 import { filesBelow } from '../../../base/files-below.ts';
 import { packagePath } from '../../../base/package-path.ts';
+import { remembered } from '../../../base/remembered.ts';
 
 export const GO_SOURCES = packagePath('src', 'languages', 'go', 'guest');
+/** Our files that join the packages of Go's own library. */
+export const LIBRARY_SOURCES = packagePath('src', 'languages', 'go', 'release', 'guest');
 
-let texts: (readonly [path: string, text: string])[] | undefined;
+const textsBelow = remembered((top: string) =>
+  filesBelow(top).map((path) => [path, readFileSync(join(top, path), 'utf8')] as const),
+);
 
 /** The texts of the files below a folder of our Go code, by their paths relative to that folder. */
-export function goSources(folder = ''): ReadonlyMap<string, string> {
-  texts ??= filesBelow(GO_SOURCES).map((path) => [path, readFileSync(join(GO_SOURCES, path), 'utf8')]);
+export function goSources(folder = '', top: string = GO_SOURCES): ReadonlyMap<string, string> {
   const prefix = folder && `${folder}/`;
-  const files = texts.filter(([path]) => path.startsWith(prefix));
+  const files = textsBelow(top).filter(([path]) => path.startsWith(prefix));
   assert(files.length > 0, `our Go code has no folder '${folder}'`);
   return new Map(files.map(([path, text]) => [path.slice(prefix.length), text]));
 }

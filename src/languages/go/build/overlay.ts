@@ -3,14 +3,14 @@ import { existsSync, lstatSync, readFileSync, utimesSync, writeFileSync } from '
 import { join, relative, sep } from 'node:path';
 import { type ErrorPlace, LabsError } from '../../../base/errors.ts';
 import { type ProbedFile, withProbes } from '../../../runner/submission/probed-file.ts';
-import { patchedLibrary, withPatches } from '../patches/patched-library.ts';
+import { nativeLibrary } from '../release/patches/native/native-library.ts';
+import { patchedLibrary, withPatches } from '../release/patches/patched-library.ts';
+import { NETWORK_PATCHES, TEST_PATCHES } from '../release/patches/test-patches.ts';
 import { minorVersion } from '../release/versions.ts';
 import { closedModules } from './common-modules.ts';
 import type { Build } from './compile-request.ts';
 import { goSources } from './go-sources.ts';
 import { folderOf, handoutOf, hasOurMain, isNative, isTestTarget, type LabTree, type TestTarget } from './go-target.ts';
-import { NETWORK_PATCHES, TEST_PATCHES } from './go-test/test-patches.ts';
-import { nativeLibrary } from './native/native-library.ts';
 import { markStatements, traceSources } from './native/trace.ts';
 import { MAKERS_FILE, makersFile } from './own-lab/makers-file.ts';
 import { partsOf, partsOfPrints, usesFiles } from './program-parts.ts';

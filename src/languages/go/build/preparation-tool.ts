@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { digestOf, ensureCached, findCached } from '../../../runner/submission/cache.ts';
-import { patchedLibrary } from '../patches/patched-library.ts';
+import { patchedLibrary } from '../release/patches/patched-library.ts';
 import { goSources } from './go-sources.ts';
 import { SYSTEMS } from './go-test/go-list.ts';
 import { libraryFlags } from './native/library-flags.ts';

@@ -34,7 +34,7 @@ const NAME_CHARS_MAX = 200;
 const SENDERS_MAX = 1_000;
 const HOLDS_MAX = 200_000;
 const DIAGNOSTICS_MAX = 100;
-/** The ends that `src/languages/go/guest/native/simulation/ends.go` reports. */
+/** The ends that `src/languages/go/release/guest/native/simulation/ends.go` reports. */
 const ENDS = ['timeout', 'asleep', 'overdue', 'abandoned'] as const;
 
 /** Collects the reports and the output of a native run. */

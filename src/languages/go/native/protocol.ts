@@ -1,4 +1,4 @@
-/** The bytes between `labs` and the processes of a native run (`src/languages/go/guest/native/runtime`). */
+/** The bytes between `labs` and the processes of a native run (`src/languages/go/release/guest/native/runtime`). */
 
 import { createHash, randomBytes } from 'node:crypto';
 import type { BinaryRun } from '../go-test/messages.ts';

@@ -90,7 +90,7 @@ export class RunFolder {
     this.addProgram(posix.basename(this.binary), codePath);
   }
 
-  /** @param codePath undefined if the module has no source for this path (`src/languages/go/guest/native/syscall`). */
+  /** @param codePath undefined if the module has no source for this path (`src/languages/go/release/guest/native/syscall`). */
   addProgram(path: string, codePath: string | undefined): void {
     const file = join(this.path, 'programs', path.replaceAll('/', '+'));
     // A binary has the strings of hidden tests. Only a plugin has to be readable.

@@ -1,6 +1,6 @@
 import { UNREAD } from '../../../harness/nodes/variables/value.ts';
+import { KIND } from '../release/layouts/go-types.ts';
 import type { NotedRoot, NotedTurn, NotedValue, ProcessNotes } from '../wasm/process-notes.ts';
-import { KIND } from '../wasm/variables/go-types.ts';
 import { receiverOf } from '../wasm/variables/go-variables.ts';
 import { type SentType, SentValue, UNSENT } from './sent-value.ts';
 import { shown } from './shown-values.ts';

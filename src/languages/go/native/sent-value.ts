@@ -1,6 +1,6 @@
 import type { Value } from '../../../harness/nodes/variables/value.ts';
+import { type GoType, KIND } from '../release/layouts/go-types.ts';
 import type { NotedValue } from '../wasm/process-notes.ts';
-import { type GoType, KIND } from '../wasm/variables/go-types.ts';
 
 export interface SentType extends GoType {
   /** True for a string and a slice of bytes. */

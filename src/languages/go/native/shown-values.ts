@@ -8,8 +8,8 @@ import {
   UNREAD,
   type Value,
 } from '../../../harness/nodes/variables/value.ts';
-import { KIND } from '../wasm/variables/go-types.ts';
-import { HIDDEN, KEY_CHARS, scalarAt, showChannel } from '../wasm/variables/go-values.ts';
+import { KIND } from '../release/layouts/go-types.ts';
+import { HIDDEN, KEY_CHARS, scalarAt, showChannel } from '../release/layouts/go-values.ts';
 import { receiverOf } from '../wasm/variables/go-variables.ts';
 import { readingLine } from '../wasm/variables/show-probe.ts';
 import { type SentValue, UNSENT } from './sent-value.ts';

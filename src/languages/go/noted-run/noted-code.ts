@@ -1,7 +1,7 @@
 import { codeNote } from '../../../harness/nodes/variables/code-note.ts';
 import { CodeRecorder } from '../../../testkit/lab-test/observed-run/code-recorder.ts';
 import type { RecordedCode, RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
-import type { CodeMap } from '../wasm/hooks/code-map.ts';
+import type { CodeMap } from '../release/layouts/code-map.ts';
 import { switchOf } from '../wasm/hooks/hooks.ts';
 import type { NotedModule } from '../wasm/process-notes.ts';
 import { variablesAt } from '../wasm/variables/go-variables.ts';

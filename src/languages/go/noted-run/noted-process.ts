@@ -1,7 +1,7 @@
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
+import { KIND } from '../release/layouts/go-types.ts';
 import { LABELS_MAX } from '../wasm/machine/go-note.ts';
 import type { NotedTurn, NotedValue, ProcessNotes } from '../wasm/process-notes.ts';
-import { KIND } from '../wasm/variables/go-types.ts';
 import type { NotedCall, NotedEffects } from './noted-effects.ts';
 import { NotedServices, UNBORN } from './noted-services.ts';
 import type { Frame, Server } from './noted-steps.ts';

@@ -1,6 +1,6 @@
 import { packedBytes } from '../../../base/packed-text.ts';
+import { KIND } from '../release/layouts/go-types.ts';
 import type { NotedValue } from '../wasm/process-notes.ts';
-import { KIND } from '../wasm/variables/go-types.ts';
 
 export type Values = readonly (NotedValue | undefined)[];
 

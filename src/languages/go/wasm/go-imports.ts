@@ -1,10 +1,10 @@
+import type { GoMemory } from '../release/layouts/go-types.ts';
 import { FileError } from './files/inodes.ts';
 import type { GoClock } from './go-clock.ts';
 import type { GoTimers } from './go-timers.ts';
 import { CONSOLE, GET_RANDOM_VALUES } from './js-global.ts';
 import { type JsCaller, type JsValue, type JsValues, propertyOf, table } from './js-values.ts';
 import { LIBRARY_SWITCH } from './library-switches.ts';
-import type { GoMemory } from './variables/go-types.ts';
 import { showProbe } from './variables/show-probe.ts';
 
 /** The program that runs in an instance, as seen by the functions that the instance imports. */

@@ -1,8 +1,8 @@
 import { known } from '../../../base/assert.ts';
 import { collectGarbage } from '../../../base/engine-options.ts';
+import type { CodeMap } from '../release/layouts/code-map.ts';
 import type { WorkingFolder } from './files/node-files.ts';
 import { type GoOwner, goImports, type RunningInstance } from './go-imports.ts';
-import type { CodeMap } from './hooks/code-map.ts';
 import {
   GOROUTINE_GLOBAL,
   HOOKS,

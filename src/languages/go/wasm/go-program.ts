@@ -10,6 +10,7 @@ import {
 import { EFFECT, keptOutput, NOTE } from '../../../harness/nodes/effects/format.ts';
 import { type BootConfig, EVENT, type NodeEvent } from '../../../harness/nodes/protocol.ts';
 import { RUN_LIMITS } from '../../../harness/run-limits.ts';
+import type { CodeMap } from '../release/layouts/code-map.ts';
 import { COUNTER_LEVEL, isForHarness, readConsoleLine } from './console-line.ts';
 import { describeExit, describeTrap, mayExit } from './describe-end.ts';
 import { describePanic, describeStacks, isPanic, studentStack, waitsForLock } from './describe-panic.ts';
@@ -22,7 +23,6 @@ import type { GoOwner } from './go-imports.ts';
 import type { GoInstance, InstancePool } from './go-instance.ts';
 import { GoTimers } from './go-timers.ts';
 import { holdSeed, listedHolds } from './hold-plan.ts';
-import type { CodeMap } from './hooks/code-map.ts';
 import { JsValues } from './js-values.ts';
 import { FIELD, type Field, HOST_EVENT, Mailbox, numberOf } from './mailbox.ts';
 import { type ProgramImage, piecesOf } from './program-image.ts';

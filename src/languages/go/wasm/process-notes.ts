@@ -1,9 +1,9 @@
 /** The notes of a process (`src/languages/go/guest/prepare/notes.go`), as both machines present them. */
 
 import type { Value } from '../../../harness/nodes/variables/value.ts';
+import type { CodeMap } from '../release/layouts/code-map.ts';
+import type { GoType, GoTypes } from '../release/layouts/go-types.ts';
 import type { GoInstance } from './go-instance.ts';
-import type { CodeMap } from './hooks/code-map.ts';
-import type { GoType, GoTypes } from './variables/go-types.ts';
 
 /** A value of a note. Each member throws a RangeError for what cannot be read. */
 export interface NotedValue {

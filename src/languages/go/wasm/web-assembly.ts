@@ -1,6 +1,6 @@
 import { mapSections, Reader, SECTION } from './wasm-format.ts';
 
-/** A compiled file. One that is split (`src/languages/go/build/split`) has two modules. */
+/** A compiled file. One that is split (`src/languages/go/release/split`) has two modules. */
 export interface WasmModule {
   readonly main: Compiled;
   readonly library?: Compiled;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sourceNames } from '../../../../src/languages/go/build/instrument/instrument.ts';
+import { sourceNames } from '../../../../src/languages/go/release/instrument/instrument.ts';
 import { describeRace } from '../../../../src/languages/go/wasm/races/describe-race.ts';
 
 const SOURCE = `func (rf *Raft) termAt(index int) int {

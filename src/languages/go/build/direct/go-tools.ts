@@ -5,9 +5,9 @@ import { known } from '../../../../base/assert.ts';
 import { remembered } from '../../../../base/remembered.ts';
 import { watchProcess } from '../../../../base/sandbox/process-tree.ts';
 import { digestOf, LastAnswer } from '../../../../runner/submission/cache.ts';
+import { GOARCH } from '../../release/patches/native/edits.ts';
 import { minorVersion } from '../../release/versions.ts';
 import type { TestTarget } from '../go-target.ts';
-import { GOARCH } from '../native/edits.ts';
 import { tracedFiles } from '../native/trace.ts';
 import { linkerArguments, type Toolchain } from '../toolchain.ts';
 import {

@@ -1,8 +1,8 @@
+import { nativeLibrary } from '../../release/patches/native/native-library.ts';
 import { isTested } from '../../release/versions.ts';
 import { libraryOverlay } from '../overlay.ts';
 import type { Toolchain } from '../toolchain.ts';
 import { nativeFlags } from './native-build.ts';
-import { nativeLibrary } from './native-library.ts';
 
 /**
  * The flags with which our tools and `go vet` use the library of native tests, so that Go compiles no second one. The patches do

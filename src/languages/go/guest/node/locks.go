@@ -32,7 +32,7 @@ var (
 //go:linkname goroutine runtime.labsGoroutine
 var goroutine func() uint64
 
-// The steps of a lock's use, as sync reports them (src/languages/go/patches/patches.ts).
+// The steps of a lock's use, as sync reports them (src/languages/go/release/patches/patches.ts).
 const (
 	wantsLock = iota
 	hasLock

@@ -11,7 +11,7 @@ import (
 
 // Nothing preempts a goroutine here, and no message arrives within a step. So each turn of a loop has a cost, and a
 // goroutine rests when the costs of a step add up to a millisecond. A turn polls if it has used a lock, a channel, a
-// select, Gosched or the clock, or has written to a file (src/languages/go/patches/scheduler.ts). An atomic operation
+// select, Gosched or the clock, or has written to a file (src/languages/go/release/patches/scheduler.ts). An atomic operation
 // costs no more than a plain one, as is nearly so on a real machine.
 
 // The costs of a turn.

@@ -1,6 +1,6 @@
 // Joins the package net in a MapReduce that has Go's own net, net/http and net/rpc, over the machine's sockets. Only the
 // calls of net/rpc between two processes take the simulated network, where faults hit them and explanations show them
-// (src/languages/go/patches/rpc.ts).
+// (src/languages/go/release/patches/rpc.ts).
 package net
 
 import (

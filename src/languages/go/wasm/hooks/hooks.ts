@@ -1,5 +1,5 @@
 /**
- * The hooks of an instrumented module (`src/languages/go/build/instrument`): places in its code that can call the host. A
+ * The hooks of an instrumented module (`src/languages/go/release/instrument`): places in its code that can call the host. A
  * hook is silent until somebody listens to it, and changes nothing in the program either way.
  *
  * - `call`: a call that matters to the race detector. The value is unused, and the operand is a `CALLED`.

@@ -1,7 +1,7 @@
+import { type GoType, GoTypes, KIND } from '../../release/layouts/go-types.ts';
+import { wholeAt } from '../../release/layouts/go-values.ts';
 import type { GoInstance } from '../go-instance.ts';
 import type { NotedModule, NotedValue, ProcessNotes } from '../process-notes.ts';
-import { type GoType, GoTypes, KIND } from '../variables/go-types.ts';
-import { wholeAt } from '../variables/go-values.ts';
 import type { GoProcess } from './go-process.ts';
 
 /** Offsets in a note (`src/languages/go/guest/system/notes.go`). */

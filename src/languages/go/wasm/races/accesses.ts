@@ -1,5 +1,5 @@
-import { CODE, type CodeMap } from '../hooks/code-map.ts';
-import type { GoMemory } from '../variables/go-types.ts';
+import { CODE, type CodeMap } from '../../release/layouts/code-map.ts';
+import type { GoMemory } from '../../release/layouts/go-types.ts';
 import type { Goroutine } from './goroutines.ts';
 import {
   ATOMIC,

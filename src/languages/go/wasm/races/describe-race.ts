@@ -1,5 +1,5 @@
 import type { DataRace, RacingAccess } from '../../../../harness/nodes/data-race.ts';
-import { CODE, type CodeMap, functionAt, wayAt } from '../hooks/code-map.ts';
+import { CODE, type CodeMap, functionAt, wayAt } from '../../release/layouts/code-map.ts';
 import type { Access } from './accesses.ts';
 import { ORIGIN } from './goroutines.ts';
 

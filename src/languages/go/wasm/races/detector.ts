@@ -1,5 +1,5 @@
+import { CODE, wayAt } from '../../release/layouts/code-map.ts';
 import type { GoInstance } from '../go-instance.ts';
-import { CODE, wayAt } from '../hooks/code-map.ts';
 import { type Access, Accesses, SITE_FIELDS, type WatchedCode } from './accesses.ts';
 import { assign, join } from './clock.ts';
 import { type Goroutine, Goroutines, ORIGIN } from './goroutines.ts';

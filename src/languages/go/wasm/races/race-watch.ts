@@ -1,7 +1,7 @@
 import { BLIND, raceNote } from '../../../../harness/nodes/data-race.ts';
 import { EVENT, type NodeEvent } from '../../../../harness/nodes/protocol.ts';
+import type { CodeMap } from '../../release/layouts/code-map.ts';
 import type { GoProgram } from '../go-program.ts';
-import type { CodeMap } from '../hooks/code-map.ts';
 import { GoVariables } from '../variables/go-variables.ts';
 import { WatchedCode } from './accesses.ts';
 import { describeRace, type FoundRace, isStudents, type RaceContext } from './describe-race.ts';

@@ -1,4 +1,4 @@
-import { CODE, type CodeMap, functionAt } from '../hooks/code-map.ts';
+import { CODE, type CodeMap, functionAt } from '../../release/layouts/code-map.ts';
 
 /** Frames that a search looks at. */
 const DEPTH_MAX = 48;

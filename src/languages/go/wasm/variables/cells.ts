@@ -1,5 +1,5 @@
 import { READ_MAX, UNREAD, type Value } from '../../../../harness/nodes/variables/value.ts';
-import type { GoMemory } from './go-types.ts';
+import type { GoMemory } from '../../release/layouts/go-types.ts';
 
 /** A piece of memory, and the value that was read from it and from the pieces that it points to. */
 interface Cell {

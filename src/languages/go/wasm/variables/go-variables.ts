@@ -1,6 +1,6 @@
 import { segmentOf, showPath, type Value } from '../../../../harness/nodes/variables/value.ts';
-import { type GoMemory, type GoType, GoTypes, KIND } from './go-types.ts';
-import { type GoCompound, GoValues, type Place } from './go-values.ts';
+import { type GoMemory, type GoType, GoTypes, KIND } from '../../release/layouts/go-types.ts';
+import { type GoCompound, GoValues, type Place } from '../../release/layouts/go-values.ts';
 
 /** Offsets in the table of roots and in each root (`src/languages/go/guest/node/roots.go`). */
 const TABLE = { count: 16, roots: 24, length: 64 } as const;

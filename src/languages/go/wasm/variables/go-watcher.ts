@@ -4,10 +4,10 @@ import type { CodeNote, Site } from '../../../../harness/nodes/variables/code-no
 import { ENTRIES_MAX, entryOf, LineLog, MARK, OUTCOME } from '../../../../harness/nodes/variables/line-log.ts';
 import { Rounds } from '../../../../harness/nodes/variables/rounds.ts';
 import type { Compound } from '../../../../harness/nodes/variables/value.ts';
+import type { CodeMap } from '../../release/layouts/code-map.ts';
+import type { GoCompound } from '../../release/layouts/go-values.ts';
 import type { GoInstance } from '../go-instance.ts';
 import type { GoProgram } from '../go-program.ts';
-import type { CodeMap } from '../hooks/code-map.ts';
-import type { GoCompound } from './go-values.ts';
 import { GoVariables } from './go-variables.ts';
 import { LineBudget } from './line-budget.ts';
 

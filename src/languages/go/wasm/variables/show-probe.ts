@@ -1,8 +1,8 @@
 import { READING_CHARS, READING_ITEMS, READING_LEVEL } from '../../../../harness/nodes/variables/reading.ts';
 import { showValue, UNREAD, type Value } from '../../../../harness/nodes/variables/value.ts';
+import { type GoMemory, GoTypes } from '../../release/layouts/go-types.ts';
+import { GoValues } from '../../release/layouts/go-values.ts';
 import { consoleLine } from '../console-line.ts';
-import { type GoMemory, GoTypes } from './go-types.ts';
-import { GoValues } from './go-values.ts';
 
 /** Offsets in a reading (`src/languages/go/guest/prints/readings.go`). */
 const AT = { kind: 8, roots: 16, values: 32, count: 40, line: 56, room: 64 } as const;

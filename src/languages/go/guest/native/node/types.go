@@ -7,7 +7,7 @@ import (
 )
 
 // Package reflect would allocate, and the race detector would see what it reads. So these structs mirror Go's
-// internal/abi/type.go, as src/languages/go/wasm/variables/go-types.ts does.
+// internal/abi/type.go, as src/languages/go/release/layouts/go-types.ts does.
 
 type goType struct {
 	size  uintptr
