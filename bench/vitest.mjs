@@ -2,11 +2,11 @@
 import { appendFileSync, cpSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command } from 'commander';
-import { writeWorkspace } from '../dist/class/workspaces/write-workspace.js';
 import { wholeNumber } from '../scripts/whole-number.mjs';
 import { EXIT, LabsError } from '../src/base/errors.ts';
 import { packagePath } from '../src/base/package-path.ts';
 import { temporaryFolder } from '../src/base/temporary-folder.ts';
+import { writeWorkspace } from '../src/class/workspaces/write-workspace.ts';
 import { median } from './median.mjs';
 import { sized } from './sized.mjs';
 import { LABS, timeCommand } from './time-command.mjs';
