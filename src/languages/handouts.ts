@@ -47,12 +47,6 @@ export interface Handouts {
 
 /** The roles of a handout's files. Paths have slashes, and are relative to its top. */
 export interface HandoutFiles extends Pick<HandoutReader, 'studentGlobs'> {
-  /** True for code that is compiled, and is no test. */
-  isSource(path: string): boolean;
-
-  /** Tells whether a file that no pattern takes could be the reason why a student's code builds at home. */
-  mayBeNeeded(path: string): boolean;
-
   /** The dot files that a test may read. */
   dotFilesOfTests(top: string): string[];
 

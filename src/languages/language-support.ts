@@ -41,9 +41,6 @@ export interface CodeSearch {
   /** Further files that may have the code of a lab that seems to be absent. */
   misnamedFiles?(folder: string, lab: LabEntry): string[];
 
-  /** The names of our labs that are begun in a file. Undefined if only the file's place can tell, or it is in another language. */
-  labsIn?(path: string, text: string): string[] | undefined;
-
   /**
    * The files from which some labs are built; undefined if they are not in this language, or their imports cannot be followed.
    *

@@ -3,7 +3,7 @@ import { join, posix } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { groupsOf } from '../../base/group-by.ts';
 import { shownLine } from '../../base/shown-text.ts';
-import { LANGUAGES } from '../../languages/list.ts';
+import { FILE_ROLES } from '../../languages/file-roles.ts';
 import type { Sign } from '../../runner/submission/submission.ts';
 import { type ArchiveEntry, TooLarge } from './archive/archive-entry.ts';
 import { archiveEnding } from './archive/extract-archive.ts';
@@ -45,9 +45,8 @@ export async function outsideModulesIn(
   const gradedTexts = new Set([...graded].flatMap(([path, text]) => (SOURCE.test(path) ? textOf(path, text) : [])));
   for (const path of withoutHandedOutStubs([...files.keys()])) {
     if (gradedTexts.has(textOf(path, files.get(path)))) continue;
-    const text = String(files.get(path));
     const labs =
-      LANGUAGES.map(({ search }) => search.labsIn?.(path, text)).find((names) => names !== undefined) ??
+      FILE_ROLES.labsIn(path, String(files.get(path))) ??
       signs.flatMap(([file, lab]) => (`/${path.toLowerCase()}`.endsWith(`/${file}`) ? lab : []));
     for (const lab of new Set(labs)) found.push([lab, path]);
   }

@@ -6,6 +6,7 @@ import { matchesGlobs, nameFitting } from '../../base/globs.ts';
 import { isVendored } from '../../base/is-vendored.ts';
 import { shownPath } from '../../base/paths.ts';
 import { shellWord } from '../../base/shell-word.ts';
+import { FILE_ROLES } from '../../languages/file-roles.ts';
 import { HANDOUTS } from '../../languages/list.ts';
 import { CONFIG_NAME } from '../../runner/config/config-name.ts';
 import { isDotFile, isOfTools } from '../../runner/submission/dot-names.ts';
@@ -62,7 +63,7 @@ export function keepHandout({ files, digest }: StaffFiles, codeFolder: string): 
 function suggestedPattern({ files }: SubmissionFiles): string {
   const paths = [...files.keys()].filter((path) => !isVendored(path));
   const isOfTester = (path: string) => /test/i.test(posix.basename(path)) || files.get(path)?.includes('"testing"');
-  const sources = paths.filter((path) => HANDOUTS.files.isSource(path) && !isOfTester(path));
+  const sources = paths.filter((path) => FILE_ROLES.isSource(path) && !isOfTester(path));
   const tested = paths.filter((path) => path.endsWith('_test.go')).map((path) => posix.dirname(path));
   const folder = posix.dirname(sources.findLast((path) => tested.includes(posix.dirname(path))) ?? sources[0] ?? '');
   const names = sources.filter((path) => posix.dirname(path) === folder).map((path) => posix.basename(path, '.go'));

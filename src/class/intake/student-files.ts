@@ -3,7 +3,7 @@ import { LabsError } from '../../base/errors.ts';
 import { matchesGlobs } from '../../base/globs.ts';
 import { groupBy, groupsOf } from '../../base/group-by.ts';
 import { isVendored } from '../../base/is-vendored.ts';
-import { HANDOUTS } from '../../languages/list.ts';
+import { FILE_ROLES } from '../../languages/file-roles.ts';
 import { digestOf } from '../../runner/submission/cache.ts';
 import { archiveEnding } from './archive/extract-archive.ts';
 import { inOrder, type SubmissionFiles, TOLD_MAX } from './submission-files.ts';
@@ -52,7 +52,7 @@ export function layoutOf(files: Files, studentFiles: readonly string[]): Handout
  * @throws LabsError if it is unclear which of several folders counts.
  */
 export function findStudentFiles(files: Files, layout: HandoutLayout): SubmissionFiles | undefined {
-  const sources = [...files].filter(([path]) => HANDOUTS.files.isSource(path));
+  const sources = [...files].filter(([path]) => FILE_ROLES.isSource(path));
   const fits = sources.flatMap(([path, content]) => fitsOf(path, packageOf(content), layout));
   if (fits.length === 0) return undefined;
   const shift = chooseShift(fits, files);
@@ -66,12 +66,12 @@ export function findStudentFiles(files: Files, layout: HandoutLayout): Submissio
     const target = targets.get(path);
     if (target !== undefined && isWanted(target, layout)) taken.set(target, content);
     else if (fits.some(({ source }) => source === path)) leftOut.push(`${path} (not in the folder that is graded)`);
-    else if (HANDOUTS.files.isSource(path)) {
+    else if (FILE_ROLES.isSource(path)) {
       if (!staffs.has(target ?? '')) leftOut.push(`${path} (not among the files to submit)`);
       const place = shift === undefined ? besideItsPackage(path, content, layout) : target;
       if (
         place &&
-        HANDOUTS.files.mayBeNeeded(place) &&
+        FILE_ROLES.mayBeNeeded(place) &&
         !isWanted(place, layout) &&
         staffs.get(place) !== textDigest(place, content)
       )
@@ -123,7 +123,7 @@ export function changedFiles(files: Files, layout: HandoutLayout): string[] {
 }
 
 function isWanted(path: string, { studentFiles }: HandoutLayout): boolean {
-  return (HANDOUTS.files.isSource(path) || !path.endsWith('.go')) && matchesGlobs(studentFiles, path);
+  return (FILE_ROLES.isSource(path) || !path.endsWith('.go')) && matchesGlobs(studentFiles, path);
 }
 
 /** Line ends do not count, and in a test neither do comments and spaces. */

@@ -1,4 +1,5 @@
 import { basename, dirname, posix } from 'node:path';
+import { LAB_ENTRIES } from '../../../runner/submission/lab-entries.ts';
 import { digestOfCode } from '../../../runner/submission/stub-digest.ts';
 import type { LabEntry } from '../../../testkit/lab-test/lab-entry.ts';
 
@@ -50,6 +51,12 @@ export function isBegunGoFile(
       folders.some((folder) => posix.basename(posix.dirname(`${folder}/${file}`), '1') === own) &&
       functionIn(source, name)?.isEmpty === false,
   );
+}
+
+/** The names of our labs that are begun in a file; undefined if it is not in Go. */
+export function labsBegunIn(path: string, text: string): string[] | undefined {
+  if (!path.endsWith('.go')) return undefined;
+  return LAB_ENTRIES.filter((lab) => isBegunGoFile(path, text, lab)).map(({ name }) => name);
 }
 
 function lettersOf(name: string): string {

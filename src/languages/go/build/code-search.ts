@@ -3,7 +3,6 @@ import { join, posix } from 'node:path';
 import { groupBy } from '../../../base/group-by.ts';
 import { isOutside } from '../../../base/paths.ts';
 import { folderTree } from '../../../runner/submission/folder-tree.ts';
-import { LAB_ENTRIES } from '../../../runner/submission/lab-entries.ts';
 import { orNothing } from '../../../runner/submission/or-nothing.ts';
 import type { LabEntry } from '../../../testkit/lab-test/lab-entry.ts';
 import type { CodeSearch } from '../../language-support.ts';
@@ -13,7 +12,7 @@ import { hasLabPackage } from './own-lab/lab-package.ts';
 
 const GO_IMPORT = /(?<=")[\w./-]{1,400}(?=")/g;
 
-export const GO_SEARCH: CodeSearch = { isSource, hasLab, begunFiles, labsIn, builtFiles };
+export const GO_SEARCH: CodeSearch = { isSource, hasLab, begunFiles, builtFiles };
 
 function isSource(path: string): boolean {
   return /(?<!_test)\.go$/.test(path);
@@ -32,11 +31,6 @@ function begunFiles(folder: string, lab: LabEntry, courseLabs?: readonly LabEntr
   return folderTree(folder).files.filter(
     (file) => file.endsWith('.go') && isBegunGoFile(file, textOf(file), lab, courseLabs),
   );
-}
-
-function labsIn(path: string, text: string): string[] | undefined {
-  if (!path.endsWith('.go')) return undefined;
-  return LAB_ENTRIES.filter((lab) => isBegunGoFile(path, text, lab)).map(({ name }) => name);
 }
 
 /** A lab's package is called like the lab, since 2025 with a 1 behind. */

@@ -9,7 +9,6 @@ import { findToolchain, folderForPrograms } from '../build/toolchain.ts';
 import { unknownMains } from '../build/unknown-mains.ts';
 import { unknownLayout, unknownPackages } from '../build/unknown-packages.ts';
 import { dotFilesOfTests } from './dot-files.ts';
-import { isSource, mayBeNeeded } from './lay-over.ts';
 import { describeLeftOut, glanceAtTests, listTests } from './list-tests.ts';
 import { lacksPorts, topOf, withOwnTests } from './own-tests.ts';
 import { resolveHandout } from './resolve-handout.ts';
@@ -33,7 +32,7 @@ export const GO_HANDOUTS: Handouts = {
   }),
   describeLeftOut,
   tryOut: async (handout, entry, options) => (await import('./try-handout.ts')).tryHandout(handout, entry, options),
-  files: { studentGlobs, isSource, mayBeNeeded, dotFilesOfTests, modulesFolder: CARRIED_MODULES, modulesToCarry },
+  files: { studentGlobs, dotFilesOfTests, modulesFolder: CARRIED_MODULES, modulesToCarry },
   machines: {
     wanted: wantedMachine,
     choose: chooseMachine,
