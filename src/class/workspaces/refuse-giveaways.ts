@@ -5,14 +5,13 @@ import { join, posix, resolve } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { shownPath } from '../../base/paths.ts';
 import { readLabBugs } from '../../round/selfcheck/read-lab-bugs.ts';
-import { folderFor } from '../../runner/submission/languages.ts';
+import { folderFor, LANGUAGE_IDS } from '../../runner/submission/languages.ts';
 import { orNothing } from '../../runner/submission/or-nothing.ts';
 import type { Language } from '../../sdk/lab.ts';
 import type { DeclaredLab } from '../../testkit/lab-test/user-scenario.ts';
 import { readCodeFolder } from './read-code-folder.ts';
 import { OF_MODULE, stubsOf } from './stubs-to-add.ts';
 
-const LANGUAGES: readonly Language[] = ['typescript', 'go'];
 const CODE = /\.([cm]?[jt]s|go)$/;
 /** Shorter lines, such as `return nil`, occur in any program. */
 const LINE_CHARS_MIN = 12;
@@ -140,7 +139,7 @@ function staffFilesOf(
 ): StaffFile[] {
   const folders = new Map([
     ...named.map((folder) => [folder, existsSync(join(folder, 'go.mod')) ? 'go' : 'typescript'] as const),
-    ...LANGUAGES.map((language) => [join(folderFor(lab, language), 'solution'), language] as const),
+    ...LANGUAGE_IDS.map((language) => [join(folderFor(lab, language), 'solution'), language] as const),
   ]);
   const solutions = [...folders].flatMap(([folder, language]) => {
     const stubs = readCodeFolder(stubsOf(lab, language)).files;

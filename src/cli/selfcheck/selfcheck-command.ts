@@ -1,4 +1,5 @@
 import { Command, Option } from 'commander';
+import { LANGUAGE_IDS } from '../../runner/submission/languages.ts';
 import type { SelfcheckCommandOptions } from './options.ts';
 
 /** `labs selfcheck [bug or part…]` */
@@ -19,9 +20,7 @@ export function selfcheckCommand(): Command {
       'number of seeds for the part’s other tests; with 0, they run only for the harmless changes (default: the same as --seeds)',
     )
     .option('--reference-seeds <k>', 'number of seeds for testing the reference solutions', '20')
-    .addOption(
-      new Option('--language <name>', 'check your own labs in this language only').choices(['typescript', 'go']),
-    )
+    .addOption(new Option('--language <name>', 'check your own labs in this language only').choices(LANGUAGE_IDS))
     .option('-j, --jobs <j>', 'number of tests to run in parallel (default: one per core)')
     .addOption(new Option('--reporter <name>', 'output format').choices(['text', 'json']).default('text'))
     .option('--page <file>', 'also write the result for our labs as Markdown')

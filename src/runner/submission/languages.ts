@@ -5,6 +5,8 @@ import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 
 export const LANGUAGE_NAMES: Readonly<Record<Language, string>> = { typescript: 'TypeScript', go: 'Go' };
 
+export const LANGUAGE_IDS = Object.keys(LANGUAGE_NAMES) as readonly Language[];
+
 /** The languages that a lab accepts, the usual one first. */
 export function languagesOf({ languages }: { languages?: readonly Language[] | undefined }): readonly Language[] {
   return languages ?? ['typescript'];
