@@ -49,8 +49,11 @@ export function diagnosticNote(diagnostic: Diagnostic): string {
   return `${NOTE.log}0\t${LEVEL}\t${JSON.stringify(JSON.stringify(diagnostic))}\n`;
 }
 
-export function goroutinesNote(dump: string): string {
-  return diagnosticNote({ kind: 'goroutines', message: '', actual: '', hint: '', stack: dump });
+/** The answer to `EVENT.explain`. @param dump of all goroutines; undefined if nobody reads it. */
+export function answerNotes(diagnostics: readonly Diagnostic[], dump: string | undefined): string {
+  const notes = diagnostics.map(diagnosticNote).join('');
+  if (dump === undefined) return notes;
+  return notes + diagnosticNote({ kind: 'goroutines', message: '', actual: '', hint: '', stack: dump });
 }
 
 /** The diagnostics among a step's notes. What a node says is hostile until proven otherwise. */

@@ -1,12 +1,6 @@
 import { inAscii } from '../../../base/in-ascii.ts';
 import { RandomStream } from '../../../base/random.ts';
-import {
-  BLOCKS_AFTER_KILL,
-  type Diagnostic,
-  diagnosticNote,
-  goroutinesNote,
-  NOTICE_LEVEL,
-} from '../../../harness/nodes/diagnostic.ts';
+import { answerNotes, BLOCKS_AFTER_KILL, type Diagnostic, NOTICE_LEVEL } from '../../../harness/nodes/diagnostic.ts';
 import { EFFECT, keptOutput, NOTE } from '../../../harness/nodes/effects/format.ts';
 import { type BootConfig, EVENT, type NodeEvent } from '../../../harness/nodes/protocol.ts';
 import { RUN_LIMITS } from '../../../harness/run-limits.ts';
@@ -285,7 +279,7 @@ export class GoProgram implements GoOwner {
     const gap = this.#hasEnded ? [] : describeGap(this.#ask(HOST_EVENT.stall));
     this.#hasEnded = true;
     const diagnostics = [...this.#warnings].map(describeWarning).concat(gap, this.#stall ?? []);
-    this.#notes = diagnostics.map(diagnosticNote).join('') + (this.#logs ? goroutinesNote(stack) : '');
+    this.#notes = answerNotes(diagnostics, this.#logs ? stack : undefined);
   }
 
   /** The goroutines as Go's runtime prints them. */
