@@ -1,9 +1,7 @@
-import { printNotes } from '../../base/print-notes.ts';
 import { HANDOUTS } from '../../languages/list.ts';
 import type { Config } from '../../runner/config/schema.ts';
 import type { MachineName } from '../../testkit/lab-test/original.ts';
-
-let hasTold = false;
+import { noteLackingMachine } from './note-lacking-machine.ts';
 
 /** The machine that is wanted. If that is WebAssembly only because this Linux lacks something, a note says so once. */
 export function machineFor(
@@ -11,12 +9,5 @@ export function machineFor(
   config: Pick<Config, 'machine' | 'race'> = {},
   isSandboxed = false,
 ): MachineName {
-  return HANDOUTS.machines.wanted(asked, config, {
-    isSandboxed,
-    onLack(lack) {
-      if (!hasTold)
-        printNotes('note', [`Go tests run in WebAssembly, because the native machine cannot run here: ${lack}`]);
-      hasTold = true;
-    },
-  });
+  return HANDOUTS.machines.wanted(asked, config, { isSandboxed, onLack: noteLackingMachine });
 }
