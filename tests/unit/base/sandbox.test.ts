@@ -1,6 +1,6 @@
 import { dirname } from 'node:path';
 import { expect, test } from 'vitest';
-import { childCommand, programCommand } from '../../src/base/sandbox/sandbox.ts';
+import { childCommand, programCommand } from '../../../src/base/sandbox/sandbox.ts';
 
 test('the sandbox tells Node every folder in which it has found a library', () => {
   const ofConda = `${dirname(process.execPath)}/../lib`;

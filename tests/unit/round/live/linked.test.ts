@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { editorLink, linked } from '../../src/round/live/problem.ts';
-import { folderWith } from '../cli/labs.ts';
+import { editorLink, linked } from '../../../../src/round/live/problem.ts';
+import { folderWith } from '../../../cli/labs.ts';
 
 test('the place of a build error opens in the editor, whatever its file is called', () => {
   const folder = folderWith({ '存储 größe.ts': '', 'raft.ts': '' });
