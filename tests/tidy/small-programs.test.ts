@@ -15,3 +15,8 @@ test.each([
   expect(modules).not.toContain('src/languages/list.ts');
   expect(modules).not.toContain('src/labs/registry.ts');
 });
+
+test('the command line’s single script holds every module that it loads late', () => {
+  const script = readFileSync(packagePath('dist', 'program', 'main-script.js'), 'utf8');
+  expect(script.match(/\bimport\("[^"]*"\)/g)).toBeNull();
+});
