@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 export function hashOf(...facts) {
@@ -11,10 +11,15 @@ export function hashOfFiles(top, folders) {
   const paths = folders.flatMap((folder) =>
     readdirSync(join(top, folder), { recursive: true }).map((path) => join(folder, path)),
   );
-  const sources = paths.filter((path) => /\.(go|js|sh)$/.test(path)).sort();
+  const sources = paths.filter((path) => /\.(go|c?js|sh)$/.test(path)).sort();
   return hashOf(sources.map((path) => [path, hashOf(readFileSync(join(top, path), 'utf8'))]));
 }
 
-/** @param {string} clone a built clone of labs. */
-export const hashOfBuild = (clone) =>
-  hashOfFiles(clone, ['dist', 'src/languages/go/guest', 'src/languages/go/release/guest']);
+/** The programs, and the Go code that they link with a solution. Up to 0.13.0, that code was in `src/sdk/go`. */
+const OF_BUILD = ['dist', 'src/languages/go/guest', 'src/languages/go/release/guest', 'src/sdk/go'];
+
+/** @param {string} clone a built clone of labs, of any version. */
+export function hashOfBuild(clone) {
+  const folders = OF_BUILD.filter((folder) => folder === 'dist' || existsSync(join(clone, folder)));
+  return hashOfFiles(clone, folders);
+}
