@@ -5,6 +5,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -138,11 +139,26 @@ func declaredBy(node ast.Decl) (names []string, hasCode, isRoot bool) {
 			// A method that is declared on an alias belongs to a type with another name.
 			isRoot = isRoot || spec.Assign.IsValid()
 		case *ast.ValueSpec:
-			hasCode = hasCode || group.Tok == token.VAR && len(spec.Values) > 0
+			hasCode = hasCode || group.Tok == token.VAR && slices.ContainsFunc(spec.Values, mayRun)
 			for _, name := range spec.Names {
 				names = append(names, name.Name)
 			}
 		}
 	}
 	return names, hasCode, isRoot || hasCode
+}
+
+// mayRun is false for a literal, with or without a sign, which the linker writes into its variable. A variable that is called
+// true or false would only be read.
+func mayRun(value ast.Expr) bool {
+	switch value := value.(type) {
+	case *ast.BasicLit:
+		return false
+	case *ast.Ident:
+		return value.Name != "true" && value.Name != "false"
+	case *ast.UnaryExpr:
+		_, isLiteral := value.X.(*ast.BasicLit)
+		return !isLiteral
+	}
+	return true
 }

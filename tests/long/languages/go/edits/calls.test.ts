@@ -46,6 +46,16 @@ describe.runIf(MACHINES.includes('native'))('after an edit', () => {
     expect(await passing.labs(...TEST)).toMatchObject({ exitCode: 0, calls: AFTER_EDIT });
   });
 
+  test.each([
+    ['var limit, isOn, name = -1, true, "a"', 1],
+    ['var last = tester.Seen[len(tester.Seen):]', 2],
+  ])('that adds `%s`, the number of links is %i', async (declaration, links) => {
+    module.change({ 'kv/server.go': ['size)\n}\n', `size)\n}\n${declaration}\n`] });
+    module.renumber('server');
+    const { calls } = await module.labs(...GO_TEST);
+    expect(calls.filter((call) => call === 'link')).toHaveLength(links);
+  });
+
   test.each(REACHED)('of code that the tests reach, they are linked again: %s', async (name) => {
     module.renumber(name);
     expect(ofGo(await callsOfNewRun())).toEqual(['go env']);

@@ -52,6 +52,8 @@ func (alias) String() string { return string(rune(/*alias*/ 1000)) }
 
 var _ = register()
 
+var start = /*literal*/ 1000
+
 func register() bool { See(/*variable*/ 1000); return true }
 
 func init() { See(/*init*/ 1000, Dotted()) }
@@ -76,14 +78,14 @@ func TestSeen(t *testing.T) {
 		defer func() { tester.See(recover() == nil) }()
 		panic(nil)
 	}()
-	t.Fatal(clerk{}, reply{}, size, line(), tester.Limit(), tester.Seen, err, string(output))
+	t.Fatal(clerk{}, reply{}, size, start, line(), tester.Limit(), tester.Seen, err, string(output))
 }
 `,
   'kv/outside_test.go': 'package kv_test\n\nimport _ "example.edu/course/kv"\n',
 };
 
 /** The names of the numbers that the test binary gets from the package's own code. */
-export const REACHED = ['dotted', 'constant', 'method', 'alias', 'variable', 'init'];
+export const REACHED = ['dotted', 'constant', 'method', 'alias', 'variable', 'literal', 'init'];
 
 const FIXED_TIME = new Date('2026-01-01');
 
