@@ -85,7 +85,9 @@ async function* verdict(students, subject, options) {
       return student.test(parts);
     });
     yield { what: 'after an edit', of: exitCodes(edited), figures: edited.map(({ seconds }) => seconds) };
-    yield { what: 'its CPU time', figures: edited.map(({ cpuS }) => cpuS) };
+    if (edited.every(({ verdict }) => verdict !== undefined))
+      yield { what: 'until the course’s verdict', figures: edited.map(({ verdict }) => verdict.realS) };
+    yield { what: 'CPU time after an edit', figures: edited.map(({ cpuS }) => cpuS) };
   }
   yield { what: 'peak of a worker', figures: edited.map(({ workerBytes }) => workerBytes / 1e6), unit: 'MB' };
   const unedited = await inTurn(options.brief ? students.slice(0, 1) : students, (student) => student.test(parts));

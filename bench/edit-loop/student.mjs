@@ -1,8 +1,10 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { appendFileSync, cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { basename, join, resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
+import { cacheHome } from '../../src/base/cache-home.ts';
+import { packagePath } from '../../src/base/package-path.ts';
 import { shellWord } from '../../src/base/shell-word.ts';
 import { childrenCpuSeconds } from '../cpu-seconds.mjs';
 import { ownCpuSeconds, peakBytes, processesWith, processTree, usedCpuSeconds } from '../process-tree.mjs';
@@ -16,6 +18,10 @@ const FAILURE = /(?:^|\n|\r) {2}(?:FAIL|TIMEOUT|LIVELOCK|CRASH|MEMORY|✗) |firs
 export const VERDICT = /([✓✗–]) the course’s tests: \d+ of \d+ pass(?![^\r]*still to run)[^\r]*\r/;
 /** The heading of an error that is shown in full. */
 const ERROR = /^(?:\S+: )?error: /m;
+/** The worker's program, in this version and in older ones. */
+const WORKERS = ['worker.cjs', 'execution/worker.cjs'];
+/** A method in Go with a pointer as its receiver: its first line, the receiver, and the rest. */
+const METHOD = /^(func \((?!_ )(\w+) \*\w+\) .*?\{)(?: if \w+ == nil \{ panic\("edit\w+"\) \})?(\r?\n[\s\S]*?^\})/gm;
 /** A match may begin in so many characters before the latest output. */
 const OVERLAP_CHARS = 150;
 
@@ -54,15 +60,18 @@ export class Student {
     cpSync(solution, this.folder, { recursive: true, dereference: true, filter: (path) => basename(path) !== '.git' });
     const { LABS_NO_CACHE, LABS_NO_BACKGROUND, LABS_NO_ORIGINALS, CI, ...env } = process.env;
     // The socket of the background process is in TMPDIR.
-    this.#env = { ...env, TMPDIR: home, GOTOOLCHAIN: 'local', TERM: 'xterm' };
+    this.#env = { ...env, TMPDIR: home, GOTOOLCHAIN: 'local', TERM: 'xterm', ...cachesOf(clone) };
   }
 
-  /** Changes the compiled program, and none of its runs. The compiler would drop a variable that nothing uses. */
+  /** Changes the compiled program, and none of its runs. */
   edit(file) {
     const path = join(this.folder, file);
-    const name = `edit${Date.now()}x${readFileSync(path).length}`;
-    const inGo = `var ${name} []string\n\nfunc init() { ${name} = append(${name}, "${name}") }`;
-    appendFileSync(path, `\n${file.endsWith('.go') ? inGo : `Object.assign(globalThis, { ${name}: true });`}\n`);
+    const text = readFileSync(path, 'utf8');
+    const name = `edit${Date.now()}x${text.length}`;
+    writeFileSync(
+      path,
+      file.endsWith('.go') ? editedGo(text, name) : `${text}\nObject.assign(globalThis, { ${name}: true });\n`,
+    );
   }
 
   emptyCaches() {
@@ -105,7 +114,7 @@ export class Student {
       child.stdin.write('\u0003');
     });
     const sample = () => {
-      const workers = processesWith(join(this.#clone, 'dist', 'program', 'worker.cjs'));
+      const workers = WORKERS.flatMap((path) => processesWith(join(this.#clone, 'dist', 'program', path)));
       timing.workerBytes = Math.max(timing.workerBytes, ...workers.map(peakBytes));
     };
     const sampler = setInterval(sample, SAMPLE_MS);
@@ -171,4 +180,22 @@ export class Student {
   leave() {
     rmSync(this.#home, { recursive: true, force: true });
   }
+}
+
+/** Most edits are inside a method. The linker may drop a short one, and the compiler a variable that nothing uses. */
+function editedGo(text, name) {
+  const [longest] = [...text.matchAll(METHOD)].sort((a, b) => b[3].length - a[3].length);
+  if (longest === undefined)
+    return `${text}\nvar ${name} []string\n\nfunc init() { ${name} = append(${name}, "${name}") }\n`;
+  const [whole, head, receiver, rest] = longest;
+  return text.replace(whole, () => `${head} if ${receiver} == nil { panic("${name}") }${rest}`);
+}
+
+/** Two versions of labs may take each other's entries for damaged ones, so the baseline has a cache of its own. They share Go's. */
+function cachesOf(clone) {
+  if (clone === resolve(packagePath())) return {};
+  return {
+    XDG_CACHE_HOME: join(cacheHome(), 'baseline'),
+    GOCACHE: process.env.GOCACHE ?? join(cacheHome(), '..', 'go-build'),
+  };
 }
