@@ -14,13 +14,13 @@ import {
 import { sep } from 'node:path';
 import { orElse } from '../../base/or-else.ts';
 
-/** Beyond these limits, the survey would take about as long as the reading that it saves. */
+/** Beyond these limits, the fingerprint would take about as long as the reading that it saves. */
 const ENTRIES_MAX = 10_000;
 const BYTES_MAX = 100_000_000n;
 const SEPARATOR = Buffer.from(sep);
 
 /** Everything that lay at and below some paths at one moment. */
-export interface Survey {
+export interface Fingerprint {
   /** Of all names, permissions, contents and targets of links. Neither times nor the paths of the tops count. */
   digest: string;
   /** False if anything has changed since, even if the change has been undone. */
@@ -35,12 +35,12 @@ interface Entry {
 }
 
 /**
- * Surveys what a student has handed in, outside the sandbox. So it interprets no byte, opens only ordinary files, and follows no
+ * The fingerprint of what a student has handed in. This runs outside the sandbox, so it interprets no byte, opens only ordinary files, and follows no
  * link below the tops. It leaves out nothing, because a `.git` file can lead the reader into any folder.
  *
  * @returns undefined if there is too much, or something cannot be read.
  */
-export function surveyUpload(tops: readonly string[]): Survey | undefined {
+export function fingerprintOf(tops: readonly string[]): Fingerprint | undefined {
   return orElse(() => {
     const entries = entriesAt(tops);
     const hash = createHash('sha256');

@@ -12,12 +12,12 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { surveyUpload } from '../../../../src/class/intake/survey-upload.ts';
+import { fingerprintOf } from '../../../../src/class/intake/fingerprint.ts';
 import { folderWith } from '../../../cli/labs.ts';
 import { writeFiles } from '../../../hand-ins.ts';
 
 const FILES = { 'raft.ts': 'one', '.git/HEAD': 'ref: refs/heads/a', 'node_modules/a/HEAD': 'a' };
-const digestAt = (...tops: string[]) => surveyUpload(tops)?.digest;
+const digestAt = (...tops: string[]) => fingerprintOf(tops)?.digest;
 
 /** Replaces a file's content, and keeps its time of modification. */
 function rewrite(path: string, text: string): void {
@@ -32,7 +32,7 @@ function upload(): string {
   return top;
 }
 
-describe.skipIf(process.platform !== 'linux')('the survey of an upload', () => {
+describe.skipIf(process.platform !== 'linux')('the fingerprint of an upload', () => {
   test.each<[string, (top: string) => unknown]>([
     ['content of the same size and time', (top) => rewrite(join(top, 'raft.ts'), 'two')],
     ['a name', (top) => renameSync(join(top, 'raft.ts'), join(top, 'Raft.ts'))],
@@ -47,7 +47,7 @@ describe.skipIf(process.platform !== 'linux')('the survey of an upload', () => {
     ['a name that is not UTF-8', (top) => writeFileSync(Buffer.from(`${top}/\xff`, 'latin1'), '')],
   ])('notices %s', (_, change) => {
     const top = upload();
-    const before = surveyUpload([top]);
+    const before = fingerprintOf([top]);
     change(top);
     expect(digestAt(top)).toMatch(/^\w{64}$/);
     expect(digestAt(top)).not.toBe(before?.digest);
@@ -66,13 +66,13 @@ describe.skipIf(process.platform !== 'linux')('the survey of an upload', () => {
 
   test('is no longer current after a change that has been undone', () => {
     const top = upload();
-    const survey = surveyUpload([top]);
-    expect(survey?.isCurrent()).toBe(true);
+    const fingerprint = fingerprintOf([top]);
+    expect(fingerprint?.isCurrent()).toBe(true);
     writeFileSync(join(top, 'new'), 'one');
     utimesSync(join(top, 'new'), 0, 0);
     renameSync(join(top, 'new'), join(top, 'raft.ts'));
-    expect(digestAt(top)).toBe(survey?.digest);
-    expect(survey?.isCurrent()).toBe(false);
+    expect(digestAt(top)).toBe(fingerprint?.digest);
+    expect(fingerprint?.isCurrent()).toBe(false);
   });
 
   test('gives up on an upload that is absent or huge', () => {
