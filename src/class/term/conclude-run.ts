@@ -68,5 +68,5 @@ export function termFiles({ path }: TermFolder): string {
 
 /** The config of a term, for the course and the handout of one of its runs. */
 export function termConfig(path: string | undefined, { spec, handout }: RunFolder): LoadedConfig {
-  return openConfig({ path, course: courseOfSpec(spec).id, savedHandout: handout, names: 'lenient' });
+  return openConfig({ path, course: courseOfSpec(spec).id, savedHandout: handout, names: 'lenient', runsNoTest: true });
 }

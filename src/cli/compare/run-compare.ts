@@ -77,7 +77,7 @@ const BASELINES = ['farm', 'spanner', 'cops', 'bitcoin'];
 export async function runCompare(words: readonly string[], options: CompareOptions): Promise<number> {
   if (options.list) return list();
   const names = words.join() === 'all' ? [] : words;
-  const config = openConfig({ path: options.config });
+  const config = openConfig({ path: options.config, runsNoTest: true });
   const folder = options.submission === undefined ? config.submissionFolder : resolve(options.submission);
   const submission = { folder, config };
   if (options.plant !== undefined) return showPlantedBug(options.plant, names, submission, options);

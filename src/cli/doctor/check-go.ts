@@ -45,7 +45,7 @@ export async function checkGo(): Promise<Check> {
 export function checkGoMachine(): Check {
   const name = 'go tests';
   const reason = whyNoNativeMachine();
-  const machine = orError(() => chooseMachine(wantedMachine(undefined, openConfig())));
+  const machine = orError(() => chooseMachine(wantedMachine(undefined, openConfig({ runsNoTest: true }))));
   if (machine instanceof LabsError) return { name, state: 'poor', detail: machine.message.replace(/:?\n.*/s, '') };
   if (machine === 'native') {
     const warnings = limitsThatDiffer()

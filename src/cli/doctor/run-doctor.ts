@@ -102,7 +102,7 @@ function computer(): Check {
 function config(): Check {
   let warnings: string[] = [];
   const check = attempt('config', () => {
-    const loaded = openConfig();
+    const loaded = openConfig({ runsNoTest: true });
     warnings = loaded.warnings;
     return loaded.path ?? 'no grading.config.json here: default settings';
   });

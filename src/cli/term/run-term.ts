@@ -36,6 +36,7 @@ export async function runTerm(path: string, options: TermOptions): Promise<numbe
     courseOf,
     savedHandout: folder.runs()[0]?.handout,
     names: 'lenient',
+    runsNoTest: true,
   });
   if (assignmentsOf(config).length === 0) {
     throw new LabsError('bad-config', `${config.path ?? 'the default config'} has no assignments`, {

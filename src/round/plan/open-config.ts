@@ -20,6 +20,8 @@ export interface OpenRequest extends Omit<ConfigRequest, 'handoutReader' | 'labs
   savedMachine?: MachineName | undefined;
   /** True if the code is going to run in the sandbox. */
   isSandboxed?: boolean | undefined;
+  /** True if no test of the config's labs is going to run. Their solutions then need no survey. */
+  runsNoTest?: boolean;
 }
 
 /** Loads the config of the working directory. The Go of this computer decides which tests a handout has, and where they run. */
@@ -28,7 +30,8 @@ export function openConfig({
   machine: asked,
   savedMachine,
   isSandboxed,
-  origins = submittedIn([]),
+  runsNoTest,
+  origins = { ...submittedIn([]), ...(runsNoTest && { tested: false }) },
   showFrom,
   ...request
 }: OpenRequest = {}): LoadedConfig {
