@@ -9,7 +9,7 @@ import { scenarioTest } from '../src/scenarios/with-scenarios.ts';
 import type { FieldKinds } from '../src/testkit/lab-test/user-scenario.ts';
 import { compile } from './user-scenarios.ts';
 
-/** Small labs with one specification each: `locks`, `bag`, `bank` and `gossip`. */
+/** Small labs with one specification each: `locks`, `bag`, `bank`, `gossip` and `mutex`. */
 export const FOLDER = packagePath('tests', 'fixtures', 'specified-labs');
 
 type Edit<Find = string> = readonly [find: Find, replace: string];

@@ -43,8 +43,13 @@ export function sourceOfValue({ node, method }: Pick<Returned, 'node' | 'method'
 
 type Primitive = string | number | boolean | null;
 
-/** A result, or the states of one kind of node. */
-export type FromStudent = { kind: 'result'; returned: Returned } | { kind: 'states'; all: (Returned | null)[] };
+export interface FromStudent {
+  kind: 'result';
+  returned: Returned;
+}
+
+/** For each kind, the states of its nodes: null for none, and true for the one that the realm has already. */
+export type StateChanges = [kind: string, ...nodes: ([node: string, state: string] | null | true)[]][];
 
 /** A value of the simulator. `returned` is one of the scenario's own, and `known` has been sent before. */
 export type OurValue =
@@ -75,7 +80,8 @@ export type TheirValue =
   | { kind: 'array'; id: number; items: TheirValue[] }
   | { kind: 'object'; id: number; fields: [key: string, value: TheirValue][] };
 
-export type Operation = 'load' | 'play' | 'ask' | 'evaluate' | 'check' | 'doubt' | 'watch' | 'settle' | 'reads';
+export type Operation =
+  'load' | 'play' | 'ask' | 'evaluate' | 'judge' | 'check' | 'doubt' | 'watch' | 'settle' | 'reads';
 
 /** An operation of the prelude, or the answer to a {@link VerbRequest}. */
 export interface ToScenario {

@@ -168,7 +168,7 @@ export class Tester extends EventEmitter {
     const slots = untraced(this.grid);
     if (slots.length > 0) void this.#seekCauses(slots);
     else if (this.running.size === 0) {
-      const slot = nextSearchSlot(this.grid, this.project.language === 'Go');
+      const slot = nextSearchSlot(this.grid, this.project.config.course, this.project.language === 'Go');
       if (slot !== undefined) void this.#run(slot);
     }
   }

@@ -17,9 +17,9 @@ import { Gate, requiredParts } from './gate.ts';
 import { ALL_BEGUN, notBegun } from './not-begun.ts';
 import { noteYear } from './note-year.ts';
 import type { PlanCommand, TestOptions } from './options.ts';
-import type { Plan, PlannedTest } from './plan.ts';
+import { type Plan, type PlannedTest, runsOf } from './plan.ts';
 import { pointToGoTest, unknownPackageNotes } from './point-to-go-test.ts';
-import { runsFor, runsOfOriginals, withOriginals } from './runs-for.ts';
+import { idleSearchNote, runsFor, runsOfOriginals, withOriginals } from './runs-for.ts';
 import { expandScenarioFiles, submittedNote } from './scenarios/names.ts';
 import { originsFor } from './scenarios/origins.ts';
 import { seekingRaces } from './seeking-races.ts';
@@ -70,11 +70,12 @@ export function makePlan(
     : [];
   // The summary of `labs ci` has this note.
   const ofScenarios = command === 'ci' ? [] : submittedNote(workspace.config.submittedScenarios);
+  const ofSearch = idleSearchNote(runsOf({ tests }), setting);
   return {
     ...setting,
     tests,
     notBegun,
-    notes: [...ofHandouts, ...ofScenarios, ...leftOut, ...hiddenPartNotes(choice), ...notes],
+    notes: [...ofHandouts, ...ofScenarios, ...leftOut, ...hiddenPartNotes(choice), ...notes, ...ofSearch],
   };
 }
 

@@ -1,8 +1,9 @@
+import { noEffect } from '../../base/print-notes.ts';
 import { type Course, testsOf } from '../../labs/courses/course.ts';
 import { namesOneTest, testsCalled } from '../../runner/config/names.ts';
 import { withHoldRuns } from '../../runner/execution/holds/hold-runs.ts';
 import { type PlanRequest, withSeeds } from '../../runner/execution/plan.ts';
-import { searchRun, withSearchRuns } from '../../runner/execution/search/search-runs.ts';
+import { lacksSearch, searchRun, withSearchRuns, withSeedsInstead } from '../../runner/execution/search/search-runs.ts';
 import { withCompanions } from '../../runner/verdict/companions.ts';
 import { isVaried, type PlannedRun } from '../../runner/verdict/run-result.ts';
 import { isSearch, type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
@@ -26,6 +27,21 @@ export function runsFor(tests: readonly LabTest[], setting: Setting): PlannedRun
     config.race,
     submission.goVersion,
   );
+}
+
+/** A note if `--search` adds nothing to these runs. */
+export function idleSearchNote(runs: readonly PlannedRun[], { settings, workspace }: Setting): string[] {
+  const { course, suite } = workspace.config;
+  // A handout's own test gets further seeds from the scheduler.
+  const isSearched = (run: PlannedRun) =>
+    isSearch(run.test) || isVaried(run) || run.test.original !== undefined || lacksSearch(run.test, course);
+  const isIdle = settings.asksForSearch && !settings.watches && runs.length > 0;
+  if (settings.searches) return noEffect(isIdle && !runs.some(isSearched), '--search', 'unless a whole part is tested');
+  const isOfSuite = suite === 'course' && !runs.some(({ test }) => test.original);
+  return [
+    ...noEffect(isIdle && isOfSuite, '--search', "in the suite 'course'"),
+    ...noEffect(isIdle && suite !== 'course', '--search', 'with --verbose or --inspect'),
+  ];
 }
 
 /** The runs of the handout's tests for which some ports stand. Unless seeds are chosen, the scheduler adds the further ones. */
@@ -104,10 +120,16 @@ function asSearchRun(plannedRun: PlannedRun, isGo: boolean): PlannedRun {
 }
 
 /** Adds the search, and in Go the runs with holds of goroutines. */
-function withFurtherRuns(planned: readonly PlannedRun[], { workspace: { config, submission } }: Setting): PlannedRun[] {
+function withFurtherRuns(planned: readonly PlannedRun[], { workspace, settings }: Setting): PlannedRun[] {
+  const { config, submission } = workspace;
   const { course, suite } = config;
   const isGo = submission.language === 'Go';
-  const plannedRuns = withSearchRuns(planned, course, suite, isGo);
+  const plannedRuns = withSearchRuns(
+    settings.asksForSearch ? withSeedsInstead(planned, course) : planned,
+    course,
+    suite,
+    isGo,
+  );
   if (!isGo) return plannedRuns;
   const seeds = new Map(course.parts.map(({ id, seeds }) => [id, Math.ceil(seeds / submission.slowness)]));
   return withHoldRuns(plannedRuns, ({ id }) => seeds.get(partOf(id)) ?? 1);

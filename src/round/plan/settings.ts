@@ -17,6 +17,8 @@ export interface Settings {
   readonly seeds: Seeds;
   /** True if the runs that cost no points are wanted, too: the search, and in Go the runs with holds. */
   readonly searches: boolean;
+  /** True if `--search` was typed. */
+  readonly asksForSearch: boolean;
   readonly rules: CommandRules;
   readonly jobs: number;
   readonly reuse: ReuseSettings;
@@ -70,6 +72,7 @@ export function settingsFor(command: PlanCommand, options: TestOptions, workspac
     code: { ...code, looks: command === 'ci' || command === 'ui' || html !== undefined || verbose },
     seeds,
     searches: suite !== 'course' && !isSingle && (search ?? (isRequested && seeds.count !== 1)),
+    asksForSearch: search === true,
     rules: rulesFor({ command, seeds, search, bail, isOnlyForPeople, keepsOrder: isReplay || verbose }, workspace),
     jobs: command === 'ui' && options.jobs === undefined ? jobsBesideEditor(workspace) : parseJobs(options.jobs),
     reuse: { ...reuseFor(options), ...(!isPlain && { results: false, workers: false }) },

@@ -26,7 +26,7 @@ export interface SurveyRequest {
 export interface Survey {
   /** For each file. */
   kinds: FieldKinds[];
-  /** True if each solution has passed each test. */
+  /** True if some solution could be run, and each has passed each test. */
   isComplete: boolean;
 }
 
@@ -64,7 +64,8 @@ async function survey(request: SurveyRequest): Promise<SurveyAnswer> {
     );
     return allowedKinds(surveys, declared);
   });
-  const isComplete = bySolution.every((own) => own.length > 0 && own.every(({ run }) => run.status === 'passed'));
+  const passes = (own: readonly FinishedRun[]) => own.length > 0 && own.every(({ run }) => run.status === 'passed');
+  const isComplete = bySolution.length > 0 && bySolution.every(passes);
   return { kinds, isComplete };
 }
 

@@ -68,6 +68,8 @@ export interface LoadedScenarios extends ScenarioFile {
   labFolder?: string;
   /** For these files: the solutions in the lab's folder, at most one for each language. */
   solutionFolders?: readonly string[];
+  /** Present if students' fields cannot be checked in full. */
+  warning?: string;
 }
 
 /** The config as far as its labs need it. */
@@ -203,7 +205,7 @@ export function loadConfig(folder: string, request: ConfigRequest = {}): LoadedC
     path: found,
     packages: config.packages && resolve(home, config.packages),
     submissionFolder: isInHandout ? own.folder : submissionFolder,
-    warnings: firstNames(remarks, PROBLEMS_TOLD),
+    warnings: [...firstNames(remarks, PROBLEMS_TOLD), ...(labFiles ?? []).flatMap(({ warning }) => warning ?? [])],
   };
 }
 

@@ -1,8 +1,15 @@
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
-import type { Faults } from '../../sdk/lab.ts';
 import type { PreparedTest } from '../../testkit/lab-test/lab-test.ts';
-import { type DeclaredLab, raisedAt, type UserScenario } from '../../testkit/lab-test/user-scenario.ts';
+import {
+  type DeclaredFaults,
+  type DeclaredLab,
+  raisedAt,
+  type UserScenario,
+} from '../../testkit/lab-test/user-scenario.ts';
+import { endsWithin } from '../../testkit/lab-test/within.ts';
+import { Mistake } from '../mistake.ts';
+import { SCENARIO_MS } from '../play/context.ts';
 import { Driver } from '../play/driver.ts';
 import type { OpenRealm } from '../protocol.ts';
 import { randomVerbs } from '../verbs/simulation-verbs.ts';
@@ -15,28 +22,27 @@ import { Workload } from './workload.ts';
 export interface AddedTest {
   scenario: UserScenario;
   lab: DeclaredLab;
-  faults: Faults<Record<string, unknown>>;
+  part: string;
+  faults: DeclaredFaults;
   openRealm: OpenRealm;
 }
 
 /** The workload of one run of an added test, with what that run needs in place of a test's function. */
 export class AddedRun extends Workload {
-  /** The nodes that may crash. */
-  readonly mortal: readonly SimNode[];
+  readonly faults: DeclaredFaults;
   readonly observed: Pick<PreparedTest, 'judge' | 'stats' | 'leaveScenario'>;
   readonly #driver: Driver;
-  readonly #openRealm: OpenRealm;
-  readonly #recoveryMs: number | undefined;
+  readonly #test: AddedTest;
   #verbs: object | undefined;
 
-  constructor(world: World, { scenario, lab, faults, openRealm }: AddedTest) {
-    const driver = new Driver(world, scenario);
-    const cluster = new OwnCluster(driver, lab);
+  /** @param counts other numbers of nodes than the lab's. */
+  constructor(world: World, test: AddedTest, counts: Readonly<Record<string, number>> = {}) {
+    const driver = new Driver(world, test.scenario);
+    const cluster = new OwnCluster(driver, test.lab, { counts });
     super(cluster, driver.strict('random', randomVerbs(world)));
-    this.mortal = (faults.crash ?? []).flatMap((kind) => cluster.kinds.get(kind) ?? []);
+    this.faults = test.faults;
     this.#driver = driver;
-    this.#openRealm = openRealm;
-    this.#recoveryMs = faults.recoveryMs;
+    this.#test = test;
     this.observed = {
       judge: () => cluster.expectSpecified(),
       stats: () => cluster.statsWith(cluster.servers.length, cluster.history.completed),
@@ -48,15 +54,34 @@ export class AddedRun extends Workload {
     };
   }
 
-  /** Loads the lab, and lets its nodes get ready. */
-  begin(): Promise<void> {
-    this.#driver.load(this.#openRealm);
-    return this.recover();
+  /** The nodes that may crash and restart. */
+  get mortal(): SimNode[] {
+    return this.cluster.inService.filter(({ kind }) => this.faults.crash?.includes(kind));
   }
 
-  /** Gives a design that survives only one crash at a time what it needs before the next one. */
-  async recover(): Promise<void> {
-    if (this.#recoveryMs !== undefined) await this.cluster.sleep(this.#recoveryMs);
+  /** Tells whether the lab lets a further node of this kind stop for good. */
+  mayStayDown({ kind }: SimNode): boolean {
+    const { kinds, stopped } = this.cluster;
+    const all = kinds.get(kind) ?? [];
+    const allowed = this.faults.stayDown?.[kind] ?? 0;
+    const most = allowed === 'minority' ? Math.floor((all.length - 1) / 2) : Math.min(allowed, all.length - 1);
+    return all.filter((node) => stopped.has(node)).length < most;
+  }
+
+  /** Loads the lab, and lets its nodes get ready. */
+  async begin(): Promise<void> {
+    this.#driver.load(this.#test.openRealm);
+    if (this.faults.recoveryMs !== undefined) await this.cluster.sleep(this.faults.recoveryMs);
+  }
+
+  /** Plays the part's own `work`, if it has one. */
+  async playWork(): Promise<void> {
+    const { cluster } = this;
+    if (this.faults.work === undefined) return;
+    const limitMs = cluster.lab.limits?.testMs ?? SCENARIO_MS;
+    const work = cluster.code.work(this.#test.part, this.#clusterVerbs, () => cluster.lastSeen());
+    if (await endsWithin(cluster.world, limitMs, work)) return;
+    this.#driver.abort(new Mistake(`work() has not ended after ${limitMs / 1000} s`, 'look for a loop without an end'));
   }
 
   restartCrashed(): void {
@@ -65,9 +90,17 @@ export class AddedRun extends Workload {
 
   /** Makes the final checks. */
   async end(): Promise<void> {
-    const driver = this.#driver;
-    await this.checkFinally(() => (this.#verbs ??= driver.strict('the cluster', setupAround(driver, this).verbs)));
-    await this.conclude({ end() {}, restart: (servers) => this.cluster.restart(...servers), mortal: this.mortal });
-    if (driver.world.variation.surveys) this.cluster.survey.refusals = refusalsOf(this.cluster, driver.script);
+    const { cluster } = this;
+    await this.checkFinally(() => this.#clusterVerbs);
+    await this.conclude({
+      end() {},
+      restart: (servers) => cluster.restart(...servers.filter((server) => !cluster.stopped.has(server))),
+      mortal: () => this.mortal,
+    });
+    if (cluster.world.variation.surveys) cluster.survey.refusals = refusalsOf(cluster, this.#driver.script);
+  }
+
+  get #clusterVerbs(): object {
+    return (this.#verbs ??= this.#driver.strict('the cluster', setupAround(this.#driver, this).verbs));
   }
 }

@@ -2,8 +2,10 @@ import { known } from '../../base/assert.ts';
 import { type Evidence, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { cut } from '../../testkit/lab-test/observations/queries.ts';
 import type { DeclaredLab, FieldKinds, ValueKind } from '../../testkit/lab-test/user-scenario.ts';
+import { Mistake } from '../mistake.ts';
 import type { Driver } from '../play/driver.ts';
 import { type BadValue, type FieldRead, isAbsent, sourceOfValue } from '../protocol.ts';
+import { BROKEN } from '../realms/bridge.ts';
 import { checkedValue } from '../realms/load-script.ts';
 import { ruleOf } from './record.ts';
 
@@ -53,7 +55,9 @@ export class CompleteValues {
   }
 
   #reads(): FieldRead[] {
-    const given: FieldRead[] = JSON.parse(String(this.#driver.bridge.enter('reads') ?? '[]'));
+    const answer = this.#driver.bridge.enter('reads');
+    if (typeof answer !== 'string') this.#driver.abort(new Mistake(BROKEN));
+    const given: FieldRead[] = JSON.parse(answer);
     return given.map((read) => ({ ...checkedValue(read), line: Number(read.line) }));
   }
 

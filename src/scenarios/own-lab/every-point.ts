@@ -16,7 +16,8 @@ import { AddedRun, type AddedTest } from './added-run.ts';
 import { ruleOf } from './record.ts';
 import { ruleOfAddedTests } from './specified-rules.ts';
 
-const RUNS = 60;
+/** Each needs a new world. They catch simple mistakes, and tell them more clearly than random faults do. */
+const RUNS = 20;
 /** Most designs have noticed by then that a node is gone. */
 const FAILOVER_MS = 2_000;
 
@@ -39,7 +40,10 @@ export function prepareCalm(world: World, test: AddedTest): PreparedTest {
 
 /** Each RPC that is sent during a clerk's operation is a point. */
 export function everyPoint(test: AddedTest): ShortRuns {
-  const messageFaults = MESSAGE_FAULTS.filter((fault) => fault !== lateRequest || test.faults.duplicates !== false);
+  const messageFaults =
+    test.lab.network === 'fifo'
+      ? [STALL]
+      : MESSAGE_FAULTS.filter((fault) => fault !== lateRequest || test.faults.duplicates !== false);
   return atEveryPoint<OwnWorkload>({
     what: 'a clerk makes an operation',
     property: ruleOf(test.lab, ruleOfAddedTests(test.lab)),
@@ -102,6 +106,17 @@ function smallWorkload(run: PointRun, test: AddedTest): OwnWorkload {
   };
   return workload;
 }
+
+/** On an ordered channel, a cut loses nothing. */
+const STALL: PointFault<OwnWorkload> = {
+  what: 'the request is delayed, with all later messages on its link',
+  async strike({ node, server = node }, workload, run) {
+    const { stop } = workload.cluster.cut({ from: node, to: server });
+    await workload.cluster.sleep(HANDLED_MS);
+    await run.meanwhile(workload);
+    stop();
+  },
+};
 
 const ISOLATION: PointFault<OwnWorkload> = {
   what: 'the receiver is cut off from the other servers',

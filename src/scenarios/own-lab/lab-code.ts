@@ -9,7 +9,7 @@ import { expectValue, jsonOf } from '../expect-value.ts';
 import { Mistake } from '../mistake.ts';
 import type { Driver } from '../play/driver.ts';
 import { brokenBy, quoting } from '../play/verdicts.ts';
-import type { Complaint, Returned } from '../protocol.ts';
+import type { Complaint, Returned, StateChanges } from '../protocol.ts';
 import { checkedComplaint } from '../realms/load-script.ts';
 import { CompleteValues } from './complete-values.ts';
 import { type Definition, expectOperation } from './definition.ts';
@@ -40,6 +40,7 @@ export class LabCode {
   readonly #outcomes = new Map<string, readonly Outcome[]>();
   readonly #mapped = new Map<string, MappedCall>();
   readonly #onlyAppends = new OnlyAppends();
+  #sentStates: ReadonlyMap<string, readonly (Returned | null)[]> = new Map();
 
   constructor(driver: Driver) {
     this.#driver = driver;
@@ -77,9 +78,18 @@ export class LabCode {
 
   /** Runs the final check of a rule. If it fails, the run ends. */
   checkFinally(id: string, cluster: object, rule: Rule, seen: () => readonly Evidence[]): Promise<void> {
-    return this.#driver.check(this.#definition.rules?.[id]?.finalCheck, cluster, (words) =>
-      brokenBy(rule, words, seen()),
-    );
+    return this.#driver.check(this.#definition.rules?.[id]?.finalCheck, cluster, {
+      name: 'the final check',
+      blame: (words) => brokenBy(rule, words, seen()),
+    });
+  }
+
+  /** Runs the `work` of a part's faults. If it fails, the run ends. */
+  work(part: string, cluster: object, seen: () => readonly Evidence[]): Promise<void> {
+    return this.#driver.check(this.#definition.parts[part]?.faults?.work, cluster, {
+      name: 'the test’s assertion',
+      blame: (words) => brokenBy(ruleOf(this.#lab), words, seen()),
+    });
   }
 
   /** Makes a check of ours, and places a mistake that it finds at this key of the lab. */
@@ -103,10 +113,13 @@ export class LabCode {
     step: Evidence,
   ): (() => void) | undefined {
     const driver = this.#driver;
-    const lists = [...states].map(([kind, all]) => [kind, driver.fromStudent({ kind: 'states', all })]);
-    const given = driver.strict('the argument of an invariant', Object.fromEntries(lists));
+    const changes: StateChanges = [...states].map(([kind, all]) => {
+      const sent = this.#sentStates.get(kind);
+      return [kind, ...all.map((state, at) => state === sent?.[at] || (state && stateOf(state)))];
+    });
+    this.#sentStates = states;
     const invariant = { keys: ['rules', id, 'invariant'], code: this.#definition.rules?.[id]?.invariant };
-    const answer = this.#evaluate(invariant, [given]);
+    const answer = driver.bridge.enter('judge', invariant.code, changes);
     if (Array.isArray(answer) && typeof answer[0] !== 'boolean') return undefined;
     const onFailure = ({ message, expected = '', actual = '', badValue }: Complaint): void =>
       goingOn(driver.world, () => {
@@ -233,6 +246,10 @@ export class LabCode {
       return driver.abort(error, line);
     }
   }
+}
+
+function stateOf({ node, result }: Returned): [node: string, state: string] {
+  return [node, result];
 }
 
 export function inputOf([method, ...args]: readonly [string, ...unknown[]]): Input {

@@ -26,7 +26,7 @@ interface Run extends Pick<Cluster, 'world' | 'faults'> {
   code: LabCode;
   demands: Demands;
   kinds: ReadonlyMap<string, readonly SimNode[]>;
-  servers: readonly SimNode[];
+  inService: readonly SimNode[];
   history: KvHistory<Input, string>;
   calls: readonly Call[];
 }
@@ -58,7 +58,7 @@ export class Progress {
   }
 
   onResult(input: Input, isUnknown: boolean): void {
-    const { demands, lab, faults, kinds, servers, world } = this.#cluster;
+    const { demands, lab, faults, kinds, inService, world } = this.#cluster;
     const key = resultOf(input.method);
     if (!isUnknown) {
       demands.observe(key);
@@ -67,7 +67,7 @@ export class Progress {
     this.#givenUp.add(input);
     const mayWait = lab.model?.mayWait?.includes(input.method);
     const isDrawn = this.#drawn.has(input);
-    const allRun = servers.every(({ isAlive }) => isAlive) && kinds.values().every(({ length }) => length > 0);
+    const allRun = inService.every(({ isAlive }) => isAlive) && kinds.values().every(({ length }) => length > 0);
     // After a fault, a lock may belong to a call that has given up. A test's own call may be meant to find a server gone.
     if (mayWait ? faults.schedule.length > 0 || !world.network.isReliable : !isDrawn && !allRun) return;
     this.#keys.add(key);
@@ -141,8 +141,8 @@ export class Progress {
 
   /** The code is to blame only if it has tried in vain while all servers ran. */
   #verdictOn(attempts: readonly Call[], what: string, observe: (last: ReturnedCall) => Observation): ReturnType<Gap> {
-    const { lab, servers } = this.#cluster;
-    const down = servers.find(({ isAlive }) => !isAlive)?.spec.name;
+    const { lab, inService } = this.#cluster;
+    const down = inService.find(({ isAlive }) => !isAlive)?.spec.name;
     const last = attempts.at(-1);
     if (last === undefined || attempts.length < ATTEMPTS_MIN || down !== undefined)
       return doubtfulScenario({ kind: 'no-result-shown', what, down });

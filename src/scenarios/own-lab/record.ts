@@ -5,10 +5,12 @@ import type { LabRecord } from '../../labs/lab-record.ts';
 import type { LabRule } from '../../sdk/lab.ts';
 import { NETWORK } from '../../testkit/contract/network.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
+import { isHidden } from '../../testkit/lab-test/lab-test.ts';
 import type { DeclaredLab, ScenarioFile } from '../../testkit/lab-test/user-scenario.ts';
 import { RAFT } from '../../testkit/raft/contract.ts';
 import { scriptedTest } from '../scripted-test.ts';
-import type { OUR_RULES } from './definition.ts';
+import { addedTests, type OUR_RULES } from './definition.ts';
+import { searchOf } from './search-test.ts';
 import { modelRules } from './specified-rules.ts';
 
 /** The name of the one program that runs every node of a lecturer's lab. */
@@ -45,7 +47,13 @@ export function labRecord(lab: DeclaredLab, files: readonly ScenarioFile[] = [])
     title,
     seeds,
   }));
-  return { entries: [entry], contract: contractOf(lab), parts, tests: [{ all }], searches: [] };
+  const searches = all
+    .filter((test) => addedTests(lab).some(({ name }) => name === test.name && name.endsWith('/random-faults')))
+    .filter((test) => !isHidden(test))
+    .map(searchOf)
+    // A lecturer's own test may have that name.
+    .filter(({ name }) => !all.some((test) => test.name === name));
+  return { entries: [entry], contract: contractOf(lab), parts, tests: [{ all }], searches };
 }
 
 /** The records of the labs that these files declare. */

@@ -13,6 +13,7 @@ import { nodes as anyNodes, expose } from '../verbs/expose.ts';
 import { CHECKED_OPERATIONS, oneAtATime } from '../verbs/lab-verbs.ts';
 import { setupOf } from '../verbs/setup.ts';
 import { randomVerbs } from '../verbs/simulation-verbs.ts';
+import { changeVerb } from './change-verb.ts';
 import { OwnCluster } from './cluster.ts';
 import { faultsByPart } from './definition.ts';
 import { leaderVerb } from './leader-verb.ts';
@@ -35,7 +36,11 @@ export function ownLabSetup(driver: Driver, lab: DeclaredLab, { name, options }:
       cluster.resume(...cluster.clerks.filter(isPaused));
     },
     restart: (servers) => cluster.restart(...servers),
-    mortal: recoveryMs === undefined ? cluster.servers.filter(({ kind }) => crash.includes(kind)) : [],
+    mortal() {
+      const restarted = cluster.servers.filter(({ isRestarted }) => isRestarted).map(({ kind }) => kind);
+      const kinds = recoveryMs === undefined ? crash.filter((kind) => restarted.includes(kind)) : [];
+      return cluster.servers.filter(({ kind }) => kinds.includes(kind));
+    },
   };
   const budgetRule = ruleOf(lab, options.budgetRule ?? options.rule);
   // Other assertions of a test that measures say nothing about performance.
@@ -123,6 +128,7 @@ export function setupAround(driver: Driver, workload: Workload): Setup {
       exclusively,
     }),
     leader: leaderVerb(setup.context, cluster.raftGroups),
+    nextChange: changeVerb(setup.context, cluster),
     nodes: driver.strict('nodes', Object.fromEntries(nodes)),
     clerk: driver.action(() => {
       if (!lab.clerk) throw new Mistake('the lab has no clerk', "add the key 'clerk' to its definition");

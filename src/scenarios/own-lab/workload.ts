@@ -23,8 +23,8 @@ export interface Repairs {
   /** Ends all but the crashes. */
   end(): void;
   restart(servers: readonly SimNode[]): void;
-  /** The servers that the lab lets restart. */
-  mortal: readonly SimNode[];
+  /** The servers that the test lets restart. */
+  mortal(): readonly SimNode[];
 }
 
 /** Clerks make the operations that the lab's model draws, and in the end its reads. */
@@ -44,6 +44,13 @@ export class Workload {
   /** Makes so many draws. A clerk that the model still keeps waiting makes none. */
   operate(clerk: SimNode, count: number = 1): Promise<unknown> {
     return this.#running.has(clerk) ? Promise.resolve() : this.occupy(clerk, this.#operate(clerk, count));
+  }
+
+  /** Makes one of the model's reads, or a draw if it names none. */
+  readOne(clerk: SimNode): Promise<unknown> {
+    const { reads = [] } = this.cluster.lab.model ?? {};
+    if (reads.length === 0 || this.#running.has(clerk)) return this.operate(clerk);
+    return this.occupy(clerk, this.#callDrawn(clerk, inputOf(this.#random.pick(reads))));
   }
 
   /** Counts a clerk as busy until this has ended. */
@@ -79,10 +86,13 @@ export class Workload {
     const { cluster } = this;
     const { model } = cluster.lab;
     if (model === undefined) return;
-    const clerk = cluster.clerk();
+    let clerk = cluster.clerk();
     cluster.progress.beginCalm();
-    if (model.reads) for (const read of model.reads) await this.#read(clerk, read);
-    else await this.soon(this.operate(clerk, LAST_OPERATIONS));
+    for (const read of model.reads ?? []) {
+      if (this.#running.has(clerk)) clerk = cluster.clerk();
+      await this.#read(clerk, read);
+    }
+    if (!model.reads) await this.soon(this.operate(clerk, LAST_OPERATIONS));
     cluster.expectSpecified();
   }
 
@@ -109,7 +119,7 @@ export class Workload {
     if (cluster.progress.isOwed) {
       repairs.end();
       cluster.makeReliable();
-      repairs.restart(repairs.mortal.filter(({ isAlive }) => !isAlive));
+      repairs.restart(repairs.mortal().filter(({ isAlive }) => !isAlive));
       await this.#drawOwed();
     }
     await cluster.invariants.catchUp(repairs);
@@ -129,7 +139,7 @@ export class Workload {
       await this.soon(this.operate(clerk), { nodes: [clerk] });
       await cluster.sleep(LAST_CHANCE.pauseMs);
     }
-    if (!progress.isOwed && cluster.servers.every(({ isAlive }) => isAlive)) await this.readBack();
+    if (!progress.isOwed && cluster.inService.every(({ isAlive }) => isAlive)) await this.readBack();
   }
 
   /** A clerk may keep to the server with its own number, so there are at least as many clerks as servers of a kind. */
@@ -137,11 +147,13 @@ export class Workload {
     const { cluster } = this;
     const { lab, clerks, kinds } = cluster;
     const earlier = cluster.calls;
-    while (clerks.length < Math.max(2, ...[...kinds.values()].map(({ length }) => length))) cluster.clerk();
+    const readers = Math.max(2, ...[...kinds.values()].map(({ length }) => length));
+    const idle = () => clerks.filter((clerk) => !this.#running.has(clerk));
     cluster.progress.beginCalm();
     cluster.demands.demand(COMPARISON, () => doubtfulScenario({ kind: 'no-result-shown', what: COMPARISON }));
     for (const read of lab.model?.reads ?? []) {
-      const inputs = await Promise.all(clerks.map((clerk) => this.#read(clerk, read)));
+      while (idle().length < readers) cluster.clerk();
+      const inputs = await Promise.all(idle().map((clerk) => this.#read(clerk, read)));
       cluster.expectSpecified();
       const reads = cluster.calls.filter(({ input, output }) => inputs.includes(input) && output !== undefined);
       if (reads.length > 1) cluster.demands.observe(COMPARISON);
@@ -150,11 +162,11 @@ export class Workload {
     }
   }
 
-  /** Repeats a read while it gives up. @returns the last attempt; undefined if the model keeps the clerk waiting. */
-  async #read(clerk: SimNode, read: readonly [string, ...unknown[]]): Promise<Input | undefined> {
+  /** Repeats a read while it gives up. @param clerk an idle one. @returns the last attempt. */
+  async #read(clerk: SimNode, read: readonly [string, ...unknown[]]): Promise<Input> {
     const { cluster } = this;
     const { progress, demands, lab } = cluster;
-    while (!this.#running.has(clerk)) {
+    for (;;) {
       const input = inputOf(read);
       await this.soon(this.occupy(clerk, cluster.call(clerk, input)), { nodes: [clerk] });
       if (!progress.hasGivenUp(input) || lab.model?.mayWait?.includes(input.method)) return input;
@@ -165,7 +177,6 @@ export class Workload {
       }
       await cluster.sleep(REREAD_MS);
     }
-    return undefined;
   }
 
   #callDrawn(clerk: SimNode, input: Input): Promise<string | undefined> {

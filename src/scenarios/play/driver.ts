@@ -23,6 +23,13 @@ export interface Call {
   mayHang: boolean;
 }
 
+/** A function of a lab's definition that runs like a test. */
+interface LabCheck {
+  /** In messages: `the final check`. */
+  name: string;
+  blame(words: Words): Error;
+}
+
 /** Stands between a scenario and the world. It knows the scenario's current line, and whose fault each error is. */
 export class Driver {
   readonly world: World;
@@ -39,8 +46,8 @@ export class Driver {
   blameValue: ((value: BadValue) => Error) | undefined;
   readonly #scenario: UserScenario;
   readonly #countCall: () => void;
-  /** Present while a lab's final check runs. */
-  #blame: ((words: Words) => Error) | undefined;
+  /** Present while a lab's final check runs, or the work of its added tests. */
+  #check: LabCheck | undefined;
   #isOver = false;
   #isInStep = false;
   #endedAt: ScenarioLine | undefined;
@@ -85,12 +92,12 @@ export class Driver {
     this.#load(openRealm);
   }
 
-  /** Runs a lab's final check, whose assertions hold after any faults. A failure ends the run directly. */
-  check(code: unknown, verbs: object, blame: (words: Words) => Error): Promise<void> {
-    this.#blame = blame;
+  /** Runs a function of a lab whose assertions hold after any faults. A failure ends the run directly. */
+  check(code: unknown, verbs: object, check: LabCheck): Promise<void> {
+    this.#check = check;
     return new Promise((resolve) => {
       this.bridge.enter('play', code, verbs, () => {
-        this.#blame = undefined;
+        this.#check = undefined;
         resolve();
         this.world.wakeDriver();
       });
@@ -98,13 +105,13 @@ export class Driver {
   }
 
   get isInFinalCheck(): boolean {
-    return this.#blame !== undefined;
+    return this.#check !== undefined;
   }
 
   /** The end of a run in which an assertion or a condition has failed. */
   failedAssertion(words: Words): Error {
     // A strategy of `labs fuzz` goes on delaying messages after the faults have ended.
-    const blame = delaysMessages(this.world.variation) ? undefined : this.#blame;
+    const blame = delaysMessages(this.world.variation) ? undefined : this.#check?.blame;
     return blame?.(words) ?? failedAssertion(this.world, words);
   }
 
@@ -240,7 +247,7 @@ export class Driver {
     else
       this.end(
         this.failedAssertion({
-          message: quoting(this.#blame ? 'the final check' : 'the test’s assertion', message),
+          message: quoting(this.#check?.name ?? 'the test’s assertion', message),
           expected,
           actual,
           hint: hint || undefined,

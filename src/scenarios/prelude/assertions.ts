@@ -35,7 +35,7 @@ export function impossibleComparison(
   if (![...BY_IDENTITY, ...BY_CONTENT].includes(operator)) return undefined;
   if ([actual, expected].flat().some((value) => value instanceof Promise))
     return new Mistake('an assertion compares a promise', 'add `await` before the call, or use `await Promise.all(…)`');
-  const [actualKind, expectedKind] = [actual, expected].map(kindOf);
+  const [actualKind, expectedKind] = [actual, expected].map(typeInWords);
   if (actualKind === undefined || expectedKind === undefined) return undefined;
   const values = `${showValue(actual)} and ${showValue(expected)}`;
   if (actualKind !== expectedKind && knowsTypes)
@@ -47,7 +47,7 @@ export function impossibleComparison(
 }
 
 /** Undefined for the values that stand for "none" or "no" beside values of any kind. */
-function kindOf(value: unknown): string | undefined {
+function typeInWords(value: unknown): string | undefined {
   if (value === undefined || value === null || typeof value === 'boolean') return undefined;
   if (Array.isArray(value)) return 'an array';
   return typeof value === 'object' ? 'an object' : `a ${typeof value}`;

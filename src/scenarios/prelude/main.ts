@@ -7,6 +7,7 @@ import { Awaits, type Call } from './awaits.ts';
 import { type Condition, Conditions } from './conditions.ts';
 import { FieldReads } from './field-reads.ts';
 import { installGlobals } from './globals.ts';
+import { type Evaluated, Invariants } from './invariants.ts';
 import { Stubs } from './stubs.ts';
 
 export interface Prelude {
@@ -36,6 +37,22 @@ export function createPrelude(send: (text: string) => string, script: () => void
   };
   const onThrown = (error: unknown): void => complain(awaits.complaintAbout(error));
   const conditions = new Conditions(onThrown);
+  const invariants = new Invariants(awaits.studentValues, evaluate);
+
+  function evaluate<Args extends unknown[]>(code: (...args: Args) => unknown, ...args: Args): Evaluated {
+    evaluation = {};
+    try {
+      const value = code(...args);
+      if (evaluation.mistake) throw evaluation.mistake;
+      if (value instanceof Promise) throw new Mistake('an invariant or a model waits', 'remove `async`');
+      // Only functions can be called from outside.
+      return [isGenerator(value) ? (result: unknown) => value.next(result) : value];
+    } catch (error) {
+      return awaits.complaintAbout(evaluation.mistake ?? error, { isOutsideOfBody: true });
+    } finally {
+      evaluation = undefined;
+    }
+  }
 
   const operations: Record<Operation, (...args: never[]) => unknown> = {
     load(services: Services) {
@@ -77,20 +94,8 @@ export function createPrelude(send: (text: string) => string, script: () => void
       const answer = predicate(...args);
       return answer instanceof Promise ? Promise.resolve(answer) : Boolean(answer);
     },
-    evaluate(code: (...args: unknown[]) => unknown, ...args: unknown[]) {
-      evaluation = {};
-      try {
-        const value = code(...args);
-        if (evaluation.mistake) throw evaluation.mistake;
-        if (value instanceof Promise) throw new Mistake('an invariant or a model waits', 'remove `async`');
-        // Only functions can be called from outside.
-        return [isGenerator(value) ? (result: unknown) => value.next(result) : value];
-      } catch (error) {
-        return awaits.complaintAbout(evaluation.mistake ?? error, { isOutsideOfBody: true });
-      } finally {
-        evaluation = undefined;
-      }
-    },
+    evaluate,
+    judge: invariants.check.bind(invariants),
     check: (condition: Condition) => conditions.check(condition),
     doubt(condition: Condition, until: Call) {
       const doubt = awaits.complaintDuring(until) ?? conditions.mistakeOf(condition);

@@ -30,7 +30,7 @@ export class Stubs {
   receive(text: string, line?: number): { kind: ToScenario['kind']; values: unknown[] } {
     const { kind, values, nowMs, added } = parse(text) as ToScenario;
     this.nowMs = nowMs;
-    if (['settle', 'ask', 'evaluate', 'check'].includes(kind)) this.#requests = 0;
+    if (['settle', 'ask', 'evaluate', 'judge', 'check'].includes(kind)) this.#requests = 0;
     const decoded = values.map((value) => this.#decode(value, line));
     for (const [list, item] of added) this.#lists[list]?.push(this.#decode(item));
     return { kind, values: decoded };
@@ -69,8 +69,6 @@ export class Stubs {
           : this.#awaits.studentValues.integers.parse(value.text);
       case 'result':
         return this.#awaits.studentValues.result(value.returned);
-      case 'states':
-        return this.#awaits.studentValues.states(value.all);
       case 'known':
         return this.#stubs[value.id];
       case 'returned':
@@ -141,7 +139,7 @@ function unchangeable(value: unknown): unknown {
 }
 
 /** Makes a misspelled property an error. As `undefined`, it could fail an assertion, and so the solution. */
-function strict(noun: string, target: Record<string, unknown>, traps: ProxyHandler<object>): object {
+export function strict(noun: string, target: Record<string, unknown>, traps: ProxyHandler<object>): object {
   if ('name' in target) {
     const shown = { value: () => noun };
     Object.defineProperties(target, { toString: shown, [Symbol.for('nodejs.util.inspect.custom')]: shown });

@@ -68,6 +68,12 @@ export class StudentValues {
     });
   }
 
+  /** The same without following any read. */
+  plainStates(all: readonly (Returned | null)[]): unknown[] {
+    this.fields.hasSkippedStates = true;
+    return all.map((returned) => (returned ? this.integers.parse(returned.result) : undefined));
+  }
+
   /** A method without a result returns null, too. If the script does not use it, it cannot trip over it. */
   onUnusedResult(): void {
     if (this.#inHand?.key !== '') return;

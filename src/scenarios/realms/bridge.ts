@@ -40,7 +40,7 @@ interface BridgeOwner {
   onError(error: unknown): void;
 }
 
-const BROKEN = 'it has broken its connection to labs';
+export const BROKEN = 'it has broken its connection to labs';
 
 /**
  * The simulator's end of the way to a scenario. Only JSON crosses, because any object of ours would lead back to `process`.
@@ -128,7 +128,7 @@ export class Bridge {
     const reference = this.#references.get(value);
     if (reference !== undefined) return reference;
     const form = this.#forms.get(value);
-    if (form?.kind === 'json' || form?.kind === 'result' || form?.kind === 'states') return form;
+    if (form?.kind === 'json' || form?.kind === 'result') return form;
     if (form === undefined && Array.isArray(value))
       return { kind: 'array', items: value.map((item) => this.#encode(item)), isFrozen: Object.isFrozen(value) };
     const id = this.#sent.size;

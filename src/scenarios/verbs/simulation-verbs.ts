@@ -71,7 +71,7 @@ export function simulationVerbs(context: Context, lastingFault: () => string | u
   };
 }
 
-function duration(ms: number): number {
+export function duration(ms: number): number {
   expectValue(Number.isFinite(ms) && ms >= 0, 'a number of milliseconds', ms);
   return ms;
 }

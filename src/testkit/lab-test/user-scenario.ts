@@ -1,5 +1,5 @@
 import { groupsOf } from '../../base/group-by.ts';
-import type { LabPart, LabRule, LabTestOptions, Language } from '../../sdk/lab.ts';
+import type { Faults, LabPart, LabRule, LabTestOptions, Language } from '../../sdk/lab.ts';
 import type { ScenarioOptions } from '../../sdk/scenario.ts';
 import type { QuotedLine } from './root-cause.ts';
 
@@ -45,6 +45,9 @@ export function lineOfKey({ keyLines = {} }: ScenarioScript, keys: readonly stri
 
 type Check = 'invariant' | 'finalCheck';
 
+/** The `faults` of a part. */
+export type DeclaredFaults = Omit<Faults<Record<string, unknown>>, 'work'> & { work?: unknown };
+
 /** A call of `defineLab()`, without its functions. */
 export interface DeclaredLab {
   name: string;
@@ -66,7 +69,8 @@ export interface DeclaredLab {
     reads?: readonly [string, ...unknown[]][];
   };
   rules?: Readonly<Record<string, Omit<LabRule<unknown>, Check> & { [Key in Check]?: unknown }>>;
-  parts: Readonly<Record<string, LabPart<Record<string, unknown>>>>;
+  parts: Readonly<Record<string, Omit<LabPart<unknown>, 'faults'> & { faults?: DeclaredFaults }>>;
+  network?: 'fifo';
   limits?: { testMs?: number };
   /** As in a `LabEntry`. Only the lab's folder tells them. */
   stubs?: Readonly<Record<string, string>>;
@@ -93,7 +97,10 @@ export interface ScenarioFile {
 }
 
 /** A test that a student or the staff has written. */
-export interface UserScenario extends DeclaredScenario, Pick<ScenarioFile, 'script' | 'lab'> {}
+export interface UserScenario extends DeclaredScenario, Pick<ScenarioFile, 'script' | 'lab'> {
+  /** Present if an added test of a lab is played as its part's search. */
+  isSearch?: true;
+}
 
 /** The files that have just these scenarios. */
 export function filesWith(scenarios: readonly UserScenario[]): ScenarioFile[] {

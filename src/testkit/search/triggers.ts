@@ -13,6 +13,13 @@ export interface Trigger {
   rpc?: Rpc;
 }
 
+/** Begins the kind of a change of a node's state. */
+export const CHANGED = 'changed ';
+
+export const isChange = ({ kind }: Trigger): boolean => kind.startsWith(CHANGED);
+export const isSend = ({ kind }: Trigger): boolean => kind.startsWith('sent ');
+export const isReturn = ({ kind }: Trigger): boolean => kind.startsWith('returned ');
+
 /** A program can invent any number of method names. */
 const KINDS_MAX = 200;
 /** The first times of a kind are rare enough to end any wait. */
@@ -26,6 +33,8 @@ const PAYLOAD_CHARS = 16;
  * their names. A rare kind is drawn as often as a frequent one, so faults meet a snapshot or a shard in flight.
  */
 export class Triggers implements Observer {
+  /** They hear of each trigger at once, in the middle of its step. */
+  readonly listeners = new Set<(trigger: Trigger) => void>();
   readonly #world: World;
   readonly #random: RandomStream;
   /** Kind → the number of times, in the order of the first times. */
@@ -45,6 +54,15 @@ export class Triggers implements Observer {
   /** The methods of the RPCs so far. */
   get methods(): string[] {
     return [...this.#shortest.keys()];
+  }
+
+  /** The number of requests with this method so far. */
+  countOf(method: string): number {
+    return (this.#counts.get(`sent ${method}`) ?? 0) + (this.#counts.get(`sent ${method} with data`) ?? 0);
+  }
+
+  get hasSeenChanges(): boolean {
+    return this.#counts.keys().some((kind) => kind.startsWith(CHANGED));
   }
 
   /** A kind that has occurred in this run. */
@@ -80,6 +98,7 @@ export class Triggers implements Observer {
       const tickets = this.#random.pick([0, 0, 1, 1, 3]) + (kind === 'elected' ? 3 : 0);
       for (let i = 0; i < tickets; i++) this.#tickets.push(kind);
     }
+    for (const listener of this.listeners) listener(trigger);
     if (this.#waiting.length === 0) return;
     const endsAll = isUrgent || (count < NOVEL_TIMES && this.#random.chance(NOVEL_SHARE));
     for (const waiting of this.#waiting) {

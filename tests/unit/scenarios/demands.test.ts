@@ -75,17 +75,42 @@ describe('a clerk that gives up', () => {
     expect(verdictOf(run)).toEqual(['failed', 'gives-up']);
   });
 
-  test('has no verdict if the test leaves a server down that the lab never restarts', async () => {
-    const { status, failure } = await play('bag', {
-      body: 'cluster.crash(...cluster.nodes.server); await cluster.work();',
-      change: [/random\.int.*?\n(.*)crash: \['server'\]/s, "['put', fresh]),$1"],
-    });
+  const LEAVES_DOWN = 'cluster.crash(...cluster.nodes.server); await cluster.work();';
+  const RESTARTS = 'cluster.restart(...cluster.nodes.server);';
+  const ONLY_PUTS = /random\.int.*?\n(.*)(crash: \['server'\])/s;
+
+  test('gets its last chance after a restart, if the lab and the test both have restarts', async () => {
+    const run = await play('bag', { body: RESTARTS + LEAVES_DOWN, change: [ONLY_PUTS, "['put', fresh]),$1$2"] });
+    expect(verdictOf(run)).toEqual(PASSED);
+  });
+
+  test.for([
+    ['the lab', RESTARTS + LEAVES_DOWN, '$1'],
+    ['the test', LEAVES_DOWN, '$1$2'],
+  ])('has no verdict if the test leaves a server down that %s never restarts', async ([, body, kept]) => {
+    const { status, failure } = await play('bag', { body, change: [ONLY_PUTS, `['put', fresh]),${kept}`] });
     expect([status, failure.message, failure.actual]).toEqual([
       'inconclusive',
       'the lab’s model was not checked, because the test has never seen a result of put()',
       'server is still down',
     ]);
   });
+});
+
+test('a final read that has to wait keeps no other from being made', async () => {
+  const body = `await cluster.finalCheck();
+    deepEqual(cluster.history().map(({ method }) => method), ['take', 'put']);`;
+  const change = ['mayWait:', "reads: [['take'], ['put', 'last']], mayWait:"] as const;
+  expect(verdictOf(await play('bag', { body, change }))).toEqual(PASSED);
+});
+
+test('a lab whose realm cannot tell what it has read gives no verdict', async () => {
+  const body = 'Object.prototype.toJSON = function () { if (this[0]?.found) throw 1; return this; };';
+  const { status, failure } = await play('gossip', {
+    body: `(await cluster.clerk().get('x')); ${body}`,
+    fieldKinds: { 'clerk.get': { '': ['null'] } },
+  });
+  expect([status, failure.message]).toEqual(['inconclusive', expect.stringContaining('broken its connection')]);
 });
 
 test.for([

@@ -26,7 +26,7 @@ async function runnerOf(lab, bug) {
 }
 
 /** Plays an added test, or else a test with this body. */
-async function play({ name = 'mine', body = '', options = '{}', change, bug, seed = 1, isSolved = true }) {
+async function play({ name = 'mine', body = '', options = '{}', change, bug, seed = 1, isSolved = true, variation }) {
   const text = `${changed(change)}lab.test('agree/mine', ${options}, async (cluster) => {\n${body}\n});`;
   const { script, scenarios, lab } = await compile(text);
   if (!runners.has(bug)) runners.set(bug, await runnerOf(lab, bug));
@@ -36,7 +36,7 @@ async function play({ name = 'mine', body = '', options = '{}', change, bug, see
     lab,
     points: 1,
   };
-  return (await runners.get(bug).grade({ test: scenarioTest(scenario), seed })).run;
+  return (await runners.get(bug).grade({ test: scenarioTest(scenario), seed, variation })).run;
 }
 
 describe('a mistake in a definition names its line', () => {
@@ -292,12 +292,34 @@ describe.for(['random-faults', 'every-point'])('the added test %s', (name) => {
 
 test('random faults leave the time for recovery before and after each crash', async () => {
   const change = ["crash: ['acceptor']", "crash: ['acceptor'], recoveryMs: 5000"];
-  const { faults } = await play({ name: 'random-faults', change, seed: 4 });
-  const [crashes, others] = [/^crash/, /^(?!crash|restart)/].map((kinds) =>
-    faults.filter(({ fault }) => kinds.test(fault.kind)).map(({ atMs }) => atMs),
+  const runs = [];
+  for (let seed = 1; seed <= 6; seed++) {
+    const { faults } = await play({ name: 'random-faults', change, seed, variation: { surveys: true } });
+    runs.push(
+      [/^crash/, /^(?!crash|restart)/].map((kinds) =>
+        faults.filter(({ fault }) => kinds.test(fault.kind)).map(({ atMs }) => atMs),
+      ),
+    );
+  }
+  expect(runs.some(([crashes, others]) => others.at(-1) > crashes[0])).toBe(true);
+  const gaps = runs.flatMap(([crashes, others]) =>
+    crashes.flatMap((at) => others.map((other) => Math.abs(other - at))),
   );
-  expect(others.at(-1)).toBeGreaterThan(crashes[0]);
-  expect(Math.min(...crashes.flatMap((crash) => others.map((other) => Math.abs(other - crash))))).toBeGreaterThan(4999);
+  expect(Math.min(...gaps)).toBeGreaterThan(4999);
+});
+
+test('random faults stop no more nodes for good than the lab allows, and demand progress without them', async () => {
+  const change = ["crash: ['acceptor']", "stayDown: { acceptor: 'minority' }"];
+  const { failure, faults } = await play({ name: 'random-faults', change, seed: 1, variation: { surveys: true } });
+  expect([failure, faults.map(({ fault }) => fault.kind).filter((kind) => /crash|restart/.test(kind))]).toEqual([
+    null,
+    ['crash'],
+  ]);
+});
+
+test('an invariant may change the states that it gets', async () => {
+  const change = ['promised[at] = state.promised;', 'promised[at] = state.promised; state.promised = -1;'];
+  expect((await play({ body: 'await cluster.work();', change })).failure).toBeNull();
 });
 
 test('the added tests pass a solution that polls', async () => {

@@ -101,9 +101,17 @@ export function loadLabs(
       const known = solved.find(({ digest }) => digest === file.script.digest);
       const isSolved = solutions.length > 0 || known !== undefined;
       const fieldKinds = (surveyed?.isComplete ? undefined : known?.fieldKinds) ?? surveyed?.kinds[at];
-      return { ...file, script: { ...file.script, ...(isSolved && { isSolved }), ...(fieldKinds && { fieldKinds }) } };
+      const script = { ...file.script, ...(isSolved && { isSolved }), ...(fieldKinds && { fieldKinds }) };
+      // Grading and handing out stop at such a solution.
+      const warns = at === 0 && origins.tested && surveyed?.isComplete === false && known?.fieldKinds === undefined;
+      return { ...file, script, ...(warns && { warning: incompleteSurvey(labFolder) }) };
     });
   });
+}
+
+function incompleteSurvey(labFolder: string): string {
+  const lab = shownText(shownPath(labFolder));
+  return `the solution of ${lab} does not pass all tests here, so missing or mistyped fields may go unnoticed; \`labs selfcheck\` says why`;
 }
 
 /** A solution has the fields that it shows, so its author does not wait for a survey after each edit. */

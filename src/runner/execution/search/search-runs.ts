@@ -1,4 +1,5 @@
 import { known } from '../../../base/assert.ts';
+import { groupsOf } from '../../../base/group-by.ts';
 import { type Course, isInSuite, testsOf } from '../../../labs/courses/course.ts';
 import { isSearch, type LabTest, partOf } from '../../../testkit/lab-test/lab-test.ts';
 import type { Suite } from '../../../testkit/lab-test/policy.ts';
@@ -9,6 +10,8 @@ import { MAX_SEED } from '../token.ts';
 const HOLDS_EVERY = 3;
 /** The searches of two base seeds begin so far apart, so that they are different searches. */
 const SEEDS_APART = 1_000;
+/** For each seed of a test that has no search. */
+const SEEDS_INSTEAD = 5;
 
 /** The run of a part's search with a seed. */
 export function searchRun(test: LabTest, seed: number, isGo: boolean): PlannedRun {
@@ -26,6 +29,22 @@ export function searchesFor(tests: readonly LabTest[], course: Course, suite: Su
   return course.fuzzTests.filter(
     (test) => isSearch(test) && isInSuite(test, suite) && !planned.has(test) && isWhole(partOf(test.id)),
   );
+}
+
+/** Tells whether further seeds of a test take the place of a search: in Gossip Glomers, and in a lecturer's part without faults. */
+export function lacksSearch({ id, kind, entry }: LabTest, { fuzzTests }: Pick<Course, 'fuzzTests'>): boolean {
+  const mayLack = kind === 'declared' || (kind === 'built-in' && entry.standalone !== undefined);
+  return mayLack && !fuzzTests.some((test) => isSearch(test) && partOf(test.id) === partOf(id));
+}
+
+/** Adds these seeds to a plan. */
+export function withSeedsInstead(plannedRuns: readonly PlannedRun[], course: Course): PlannedRun[] {
+  return groupsOf(plannedRuns, ({ test }) => test).flatMap((own) => {
+    const [{ test }] = own;
+    const next = Math.max(...own.map(({ seed }) => seed)) + 1;
+    const length = lacksSearch(test, course) ? Math.min(SEEDS_INSTEAD * own.length, MAX_SEED - next) : 0;
+    return [...own, ...Array.from({ length }, (_, i) => ({ test, seed: next + i }))];
+  });
 }
 
 /**

@@ -42,7 +42,10 @@ export function whyIdle(
   way: Way,
   { scenarios, tests = [] }: Pick<SearchOptions, 'scenarios' | 'tests'>,
 ): string | undefined {
-  if (scenarios.length > 0) return undefined;
+  if (scenarios.length > 0)
+    return way === 'guided' && scenarios.every(({ premises }) => premises?.length === 0)
+      ? 'it knows only rare situations of Raft, so these parts get plain runs instead'
+      : undefined;
   if (way === 'guided')
     return 'it guides only the search of a whole part, so other tests get priorities and delays instead';
   return suitedFor(way, tests).length === 0

@@ -32,7 +32,7 @@ export interface ReplicatedLoad {
 export const SERVICE_PREMISES = premisesFor('clients');
 
 /** Some clerks of the tests wait 30 s for a call, and most of that must be left when the faults are over. */
-const ROUND_MS = 6_000;
+export const ROUND_MS = 6_000;
 /** No further round begins after so many events: some clerks retry without a pause. */
 const RUN_EVENTS = 2_000;
 const CATCHING_UP = { attempts: 6, ms: 4_000 };

@@ -231,7 +231,7 @@ describe('while nothing is due', () => {
   });
 
   test('the search ends after a number of runs', () => {
-    const isOpen = () => nextSearchSlot(tester.grid, false) !== undefined;
+    const isOpen = () => nextSearchSlot(tester.grid, tester.project.config.course, false) !== undefined;
     expect(isOpen()).toBe(true);
     Object.assign(tester.grid.rows[0].search, { begun: 1_000, noted: 1_000 });
     expect(isOpen()).toBe(false);
