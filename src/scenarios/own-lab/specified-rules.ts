@@ -34,6 +34,7 @@ export function rulesWith(check: 'invariant' | 'finalCheck', { rules = {} }: Spe
 
 /** The rule by which the added tests are listed: the foremost one that they check. */
 export function ruleOfAddedTests(lab: Specified): string {
-  const ids = [...Object.keys(modelRules(lab)), ...rulesWith('finalCheck', lab), ...rulesWith('invariant', lab)];
+  const ofModel = lab.model ? Object.keys(modelRules(lab)) : [];
+  const ids = [...ofModel, ...rulesWith('finalCheck', lab), ...rulesWith('invariant', lab)];
   return ids.find((id) => !lab.rules?.[id]?.isMinor) ?? 'every-call-returns';
 }

@@ -27,9 +27,9 @@ describe('a lab without a model', () => {
     const { script, scenarios, lab } = await compile(labText('mutex'));
     const file = { script, scenarios: scenarios.map((each) => ({ ...each, points: 1 })) };
     const { tests, searches } = labRecord(lab, [file]);
-    expect([...tests[0].all, ...searches].map(({ name, points }) => [name, points])).toEqual([
-      ['mutex/main/random-faults', 1],
-      ['mutex/main/search', 0],
+    expect([...tests[0].all, ...searches].map(({ name, points, property }) => [name, points, property.id])).toEqual([
+      ['mutex/main/random-faults', 1, 'mutex.alone'],
+      ['mutex/main/search', 0, 'mutex.alone'],
     ]);
   });
 
