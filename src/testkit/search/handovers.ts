@@ -1,6 +1,7 @@
 import type { RandomStream } from '../../base/random.ts';
 import { USUAL_QUALITY } from '../../harness/network/link.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import { reaches } from '../../harness/obstacles/majority.ts';
 import type { Cluster } from '../servers/cluster.ts';
 import { someOf } from './draws.ts';
 import { type Goal, type Outcome, playPhase } from './phase.ts';
@@ -50,7 +51,9 @@ const PARTITION: Exclusion = {
   links(cluster, { out, rest, outClients, restClients }) {
     const sides = [out.concat(outClients), rest.concat(restClients)];
     cluster.separate(...sides);
-    return () => cluster.separate(sides.flat());
+    // `labs shrink` may have left the partition out.
+    const isInForce = sides.flat().some((node) => out.some((other) => !reaches(cluster.world, other, node)));
+    return () => void (isInForce && cluster.separate(sides.flat()));
   },
 };
 
