@@ -75,7 +75,8 @@ func start(n *node.Node, config node.Config) node.Program {
 		if state.Type().NumIn() > 0 || state.Type().NumOut() == 0 {
 			panic("State must take no arguments, and return the state")
 		}
-		program.Show = func() string { return resultOf("State", state.Call(nil)) }
+		var last lastState
+		program.Show = func() string { return last.textOf(state.Call(nil)) }
 	}
 	return program
 }
