@@ -5,6 +5,7 @@ import { createRequire } from 'node:module';
 import { pathToFileURL } from 'node:url';
 import { Script } from 'node:vm';
 import { buildId } from '../base/build-id.ts';
+import { cacheHome } from '../base/cache-home.ts';
 import { packagePath } from '../base/package-path.ts';
 import { digestOf, LastAnswer, openCache } from '../runner/submission/cache.ts';
 import { orNothing } from '../runner/submission/or-nothing.ts';
@@ -17,7 +18,9 @@ const LEARNING_RUNS = 3;
 
 /** Loads the command line. The usual commands get it as one script with kept bytecode, which saves a third of their CPU time. */
 export function loadMain([, , command = '', ...words]: readonly string[]): Promise<typeof Main> {
-  const cache = REPEATED.includes(command) && !words.includes('--no-cache') ? orNothing(openCache) : undefined;
+  const isWanted = REPEATED.includes(command) && !words.includes('--no-cache');
+  // The cache of a user without a home lasts for only one command.
+  const cache = isWanted && orNothing(cacheHome) ? orNothing(openCache) : undefined;
   if (cache === undefined) return import(pathToFileURL(packagePath('dist', 'program', 'main.js')).href);
   const path = packagePath('dist', 'program', 'main-script.js');
   const script = compile(path, new LastAnswer(cache, 'bytecode', [path, command]));

@@ -59,7 +59,7 @@ export const EXAMPLES: readonly Example[] = [
   ["labs regrade week-4 --where 'score<max'", 'everybody without full points'],
   ['labs diff week-4 week-4-2', 'lowered scores come first'],
   ['labs verify week-4 --runs 50', 'also repeat 50 runs'],
-  ['labs selfcheck R01', 'one planted bug'],
+  ['labs selfcheck R01 --reference-seeds 0', 'one bug, and no correct code'],
   ['labs check store/latest', 'a Jepsen or Maelstrom test'],
   ['labs check history.edn --model snapshot-isolation', 'another level'],
   ['labs check history.jsonl --html history.html', 'with a picture'],
