@@ -26,6 +26,23 @@ export const lazyStringWidth: Plugin = {
   },
 };
 
+/** Leaves out the work of all commands but these. The file that defines a command loads its work with `import()`. */
+export function onlyCommands(names: readonly string[]): Plugin {
+  return {
+    name: 'only-commands',
+    setup({ onResolve, onLoad }) {
+      onResolve({ filter: /^\./ }, ({ importer, kind }) => {
+        const name = /[\\/]cli[\\/]([\w-]+)[\\/]\1-command\.ts$/.exec(importer)?.[1];
+        const isLeftOut = kind === 'dynamic-import' && name !== undefined && !names.includes(name);
+        return isLeftOut ? { path: name, namespace: 'left-out' } : undefined;
+      });
+      onLoad({ filter: /./, namespace: 'left-out' }, ({ path }) => ({
+        contents: `throw new Error('this script lacks labs ${path}');`,
+      }));
+    },
+  };
+}
+
 /**
  * Leaves no `import` in a bundle of ES modules, so that it can be the body of a function. Node's modules and the installed packages
  * come from that function's parameter `load`, when the first module that needs them runs. The format `cjs` would do the same, but

@@ -10,15 +10,14 @@ import { packagePath } from '../base/package-path.ts';
 import { digestOf, LastAnswer, openCache } from '../runner/submission/cache.ts';
 import { orNothing } from '../runner/submission/or-nothing.ts';
 import type * as Main from './main.ts';
+import { REPEATED_COMMANDS } from './repeated-commands.ts';
 
-/** Commands that a student repeats after every edit. */
-const REPEATED = ['test', 'go', 'explain', 'replay', 'list'];
 /** So many runs of a command add the functions that they have called to its bytecode. The first may have ended early. */
 const LEARNING_RUNS = 3;
 
 /** Loads the command line. The usual commands get it as one script with kept bytecode, which saves a third of their CPU time. */
 export function loadMain([, , command = '', ...words]: readonly string[]): Promise<typeof Main> {
-  const isWanted = REPEATED.includes(command) && !words.includes('--no-cache');
+  const isWanted = REPEATED_COMMANDS.includes(command) && !words.includes('--no-cache');
   // The cache of a user without a home lasts for only one command.
   const cache = isWanted && orNothing(cacheHome) ? orNothing(openCache) : undefined;
   if (cache === undefined) return import(pathToFileURL(packagePath('dist', 'program', 'main.js')).href);
