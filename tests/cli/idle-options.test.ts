@@ -23,6 +23,7 @@ test.each([
   ['explain 2B --coverage --jobs 2 --suite extra', []],
   ['fuzz 2B/backup --strategies guided,delays', ["the strategy 'guided'"]],
   ['fuzz 2B --strategies guided', []],
+  ['fuzz mr --strategies guided', ["the strategy 'guided'"]],
   ['list 2A --no-strict', ['--no-strict']],
   ['init . --vscode --go', ['--go']],
   ['compare none --jobs 2', ['--jobs']],

@@ -112,6 +112,49 @@ func (n *Node) pass(how string) {
 }
 `;
 
+const CHANGING = `package token
+
+import "course/lab"
+
+type letter struct{ code byte }
+
+func (l letter) MarshalText() ([]byte, error) { return []byte{'a' + l.code}, nil }
+
+type View struct {
+	Map     map[string][]int
+	Pointer *int
+	Slice   []string
+	Any     any
+}
+
+type Node struct {
+	view View
+	code byte
+}
+
+func MakeNode(lab.Env) *Node {
+	return &Node{view: View{map[string][]int{"a": {1}, "b": {2}}, new(1), []string{"ab", "c"}, 1}}
+}
+
+func (n *Node) State() View { return n.view }
+
+func (n *Node) Pass(part string) {
+	switch part {
+	case "map":
+		n.view.Map["b"][0]++
+	case "pointer":
+		*n.view.Pointer++
+	case "slice":
+		n.view.Slice = []string{"a", "bc"}
+	case "type":
+		n.view.Any = true
+	case "letter":
+		n.code++
+		n.view.Any = letter{n.code}
+	}
+}
+`;
+
 describe.skipIf(!hasGo())('nodes in Go', () => {
   const cwd = folderWith({
     'grading.config.json': labConfig(),
@@ -153,6 +196,26 @@ describe.skipIf(!hasGo())('nodes in Go', () => {
     });
     const runs = reportedRuns(await labs(['test', 'ring/letter', '--reporter', 'json'], { cwd }));
     expect(runs, runs[0]?.failure?.message).toMatchObject([{ status }]);
+  });
+
+  test('show a change in any part of their state', async () => {
+    const cwd = folderWith({
+      'grading.config.json': labConfig(),
+      'lab/lab.ts': `${LAB}
+        lab.test('ring/changes', async (cluster) => {
+          const [node] = cluster.nodes.node;
+          for (const part of ['map', 'pointer', 'slice', 'type', 'nothing', 'letter', 'letter']) {
+            await cluster.sleep(1);
+            const changed = cluster.nextChange(node, 10);
+            await node.pass(part);
+            assert.equal((await changed) === node, part !== 'nothing', part);
+          }
+        });`.replace(/invariant: .*\)\) \}/, '}'),
+      'go.mod': 'module course\n\ngo 1.27\n',
+      'token/token.go': CHANGING,
+    });
+    const runs = reportedRuns(await labs(['test', 'ring/changes', '--reporter', 'json'], { cwd }));
+    expect(runs, runs[0]?.failure?.message).toMatchObject([{ status: 'passed' }]);
   });
 
   test.for(['vm', 'process'])('may use another module of the submission, with the host %s', async (host) => {

@@ -62,7 +62,7 @@ describe('a state that an invariant reads without throwing', () => {
   async function play(state, { fieldKinds, variation }) {
     const { script, scenarios, lab } = await compile(LAB);
     const folder = folderWith({
-      'leaders.ts': `export const makeNode = () => ({ state: () => (${JSON.stringify(state)}) });`,
+      'leaders.ts': `export const makeNode = () => (setInterval(() => {}, 1), { state: () => (${typeof state === 'string' ? state : JSON.stringify(state)}) });`,
     });
     const submission = await new TypeScriptSubmission(folder, {}).load([entryOf(lab)]);
     const runner = new TestRunner({
@@ -100,6 +100,11 @@ describe('a state that an invariant reads without throwing', () => {
   test('must have a field that may be null', async () => {
     const { failure } = await judge({ ...SOLUTION, leader: undefined, leaderId: 1 });
     expect(failure.message).toContain('a result without leader,');
+  });
+
+  test('must keep its types after the first checks', async () => {
+    const late = `({ ...${JSON.stringify(SOLUTION)}, isLeader: performance.now() > 4 ? 'yes' : performance.now() > 2 })`;
+    expect((await judge(late)).failure?.rule).toBe('leaders.complete-values');
   });
 
   const PATHS = [['isLeader'], ['ballot'], ['ballot', 'round'], ['log'], ['log', 0, 'command']];

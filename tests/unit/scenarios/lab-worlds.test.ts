@@ -1,8 +1,14 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
+import { hostFor } from '../../../src/languages/hosts.ts';
+import { TypeScriptSubmission } from '../../../src/languages/typescript/build/typescript-submission.ts';
 import { makePlan } from '../../../src/round/plan/make-plan.ts';
+import { readBundle } from '../../../src/runner/submission/read-bundle.ts';
+import { Specification } from '../../../src/scenarios/own-lab/model/specification.ts';
 import { labRecord } from '../../../src/scenarios/own-lab/record.ts';
+import { playableTest } from '../../../src/scenarios/play/playable-test.ts';
+import { runTest } from '../../../src/testkit/lab-test/run-test.ts';
 import { folderWith } from '../../cli/labs.ts';
-import { labText, specifiedLabs } from '../../specified-labs.ts';
+import { FOLDER, labText, prepare, specifiedLabs } from '../../specified-labs.ts';
 import { LAB_TS, PUBLIC_FILES, STAFF_FILES, tally } from '../../tiny-lab.ts';
 import { compile } from '../../user-scenarios.ts';
 
@@ -77,6 +83,16 @@ test('random runs have the numbers of nodes that the lab names', async () => {
   for (let seed = 1; sizes.size < 2 && seed < 10; seed++)
     sizes.add((await play('mutex', { ...ONE_RUN, change, seed })).peers);
   expect(sizes).toEqual(new Set([2, 3]));
+});
+
+test('a history is checked once, however often a test ends with it', async ({ onTestFinished }) => {
+  const { test: own, entry } = await prepare('bank', { body: 'await cluster.work({ clerks: 1 });' });
+  const submission = await new TypeScriptSubmission(`${FOLDER}/solution`, {}).load([entry]);
+  const host = hostFor(readBundle(submission.bundleFiles.bank));
+  onTestFinished(() => host.close());
+  using checks = vi.spyOn(Specification.prototype, 'expect');
+  const { failure } = await runTest(playableTest(own), { seed: 1, host });
+  expect([failure, checks.mock.calls.length]).toEqual([null, 1]);
 });
 
 const planOf = (files, names, options = { search: true }) =>

@@ -3,7 +3,7 @@ import { EDITION } from '../../../../src/base/edition.ts';
 import { COURSES, findCourse } from '../../../../src/labs/courses/registry.ts';
 import { definedTest, SEARCHES } from '../../../../src/labs/registry.ts';
 import { planRuns } from '../../../../src/runner/execution/plan.ts';
-import { searchRun, withSearchRuns } from '../../../../src/runner/execution/search/search-runs.ts';
+import { searchRun, withSearchRuns, withSeedsInstead } from '../../../../src/runner/execution/search/search-runs.ts';
 import { MAX_SEED, parseToken, tokenOf } from '../../../../src/runner/execution/token.ts';
 import { isSearch, partOf } from '../../../../src/testkit/lab-test/lab-test.ts';
 
@@ -43,6 +43,14 @@ test('in Go, every third seed holds goroutines', () => {
     `3B/search@1001v${EDITION}`,
     `3B/search@1002v${EDITION}~holds.1`,
   ]);
+});
+
+test.for([
+  ['gossip-glomers', [1, 2, 3, 4, 5, 6]],
+  ['2026', [1]],
+] as const)('without a search, a test of the course %s gets further seeds instead', ([id, seeds]) => {
+  const own = findCourse(id);
+  expect(withSeedsInstead([{ test: own.tests[0], seed: 1 }], own).map(({ seed }) => seed)).toEqual(seeds);
 });
 
 test('every part of every lab has a search', () => {
