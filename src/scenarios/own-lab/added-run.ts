@@ -78,7 +78,8 @@ export class AddedRun extends Workload {
   async playWork(): Promise<void> {
     const { cluster } = this;
     if (this.faults.work === undefined) return;
-    const limitMs = cluster.lab.limits?.testMs ?? SCENARIO_MS;
+    // A shorter limit is meant for the lab's own tests, and leaves no time for our faults.
+    const limitMs = Math.max(SCENARIO_MS, cluster.lab.limits?.testMs ?? 0);
     const work = cluster.code.work(this.#test.part, this.#clusterVerbs, () => cluster.lastSeen());
     if (await endsWithin(cluster.world, limitMs, work)) return;
     this.#driver.abort(new Mistake(`work() has not ended after ${limitMs / 1000} s`, 'look for a loop without an end'));

@@ -77,9 +77,12 @@ export class SingleCrashes {
     if (downMs < recoveryMs || (!staysDown && random.chance(0.5))) await playPhase({ ...phase, limitMs: recoveryMs });
   }
 
+  /** A node recovers with the help of its peers. Once as many of them stay down as the lab allows, it may have too few. */
   get #victims(): SimNode[] {
     const { workload } = this.#run;
-    const restartable = workload.faults.recoveryMs === undefined ? [] : workload.mortal;
-    return workload.cluster.inService.filter((node) => restartable.includes(node) || workload.mayStayDown(node));
+    const { inService, stopped } = workload.cluster;
+    const hasAllPeers = ({ kind }: SimNode): boolean => stopped.values().every((node) => node.kind !== kind);
+    const restartable = workload.faults.recoveryMs === undefined ? [] : workload.mortal.filter(hasAllPeers);
+    return inService.filter((node) => restartable.includes(node) || workload.mayStayDown(node));
   }
 }

@@ -33,6 +33,7 @@ export class Workload {
   readonly #random: Random;
   /** What each busy clerk is doing. */
   readonly #running = new Map<SimNode, Promise<unknown>>();
+  readonly #drawnMethods = new Set<string>();
   #pausing = 0;
   #drawn = 0;
 
@@ -46,9 +47,9 @@ export class Workload {
     return this.#running.has(clerk) ? Promise.resolve() : this.occupy(clerk, this.#operate(clerk, count));
   }
 
-  /** Makes one of the model's reads, or a draw if it names none. */
+  /** Makes one of the model's reads, or else a draw. A method that is never drawn need only work after the faults, so it is left out. */
   readOne(clerk: SimNode): Promise<unknown> {
-    const { reads = [] } = this.cluster.lab.model ?? {};
+    const reads = this.cluster.lab.model?.reads?.filter(([method]) => this.#drawnMethods.has(method)) ?? [];
     if (reads.length === 0 || this.#running.has(clerk)) return this.operate(clerk);
     return this.occupy(clerk, this.#callDrawn(clerk, inputOf(this.#random.pick(reads))));
   }
@@ -180,6 +181,7 @@ export class Workload {
   }
 
   #callDrawn(clerk: SimNode, input: Input): Promise<string | undefined> {
+    this.#drawnMethods.add(input.method);
     this.cluster.progress.onDraw(input);
     return this.cluster.call(clerk, input);
   }

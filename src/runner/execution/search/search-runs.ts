@@ -13,9 +13,14 @@ const SEEDS_APART = 1_000;
 /** For each seed of a test that has no search. */
 const SEEDS_INSTEAD = 5;
 
+/** False in a lab with ordered channels, where the handler of a later message would overtake one that is held. */
+export function allowsHolds({ scenario }: LabTest): boolean {
+  return scenario?.lab?.network !== 'fifo';
+}
+
 /** The run of a part's search with a seed. */
 export function searchRun(test: LabTest, seed: number, isGo: boolean): PlannedRun {
-  return isGo && seed % HOLDS_EVERY === 0
+  return isGo && seed % HOLDS_EVERY === 0 && allowsHolds(test)
     ? { test, seed, variation: { strategy: { name: 'holds', salt: 1 } } }
     : { test, seed };
 }

@@ -6,7 +6,7 @@ import type { RuleReport } from '../../../testkit/lab-test/test-run.ts';
 import { aimOf } from '../../../testkit/search/counterexamples/aim-of.ts';
 import { premisesAgainst } from '../../../testkit/search/counterexamples/schedules.ts';
 import { isFailure, type PlannedRun, type RunResult } from '../../verdict/run-result.ts';
-import { searchRun } from './search-runs.ts';
+import { allowsHolds, searchRun } from './search-runs.ts';
 
 /** The way in which a run is disturbed: by chance alone, by faults that are aimed at a premise, or by a strategy. */
 export type Way = 'plain' | 'guided' | StrategyName;
@@ -42,7 +42,8 @@ export function whyIdle(
   way: Way,
   { scenarios, tests = [] }: Pick<SearchOptions, 'scenarios' | 'tests'>,
 ): string | undefined {
-  if (scenarios.length > 0)
+  if (way === 'holds' && scenarios.some(allowsHolds)) return undefined;
+  if (way !== 'holds' && scenarios.length > 0)
     return way === 'guided' && scenarios.every(({ premises }) => premises?.length === 0)
       ? 'it knows only rare situations of Raft, so these parts get plain runs instead'
       : undefined;
@@ -128,7 +129,7 @@ export class Search {
       const own = ways.filter((each) => each === 'guided' || each === 'plain');
       const instead = way === 'holds' || own.length === 0 || own.some((each) => each === way) ? way : random.pick(own);
       const seed = known(this.#leads.get(test), 'leads of a scenario').nextSeed(instead === 'guided');
-      return instead === 'guided' || instead === 'plain'
+      return instead === 'guided' || instead === 'plain' || (instead === 'holds' && !allowsHolds(test))
         ? searchRun(test, seed, holds)
         : { test, seed, ...salted(instead) };
     }
