@@ -1,6 +1,6 @@
 // The first code of every command. It is bundled by itself, and must stay small.
 
-import { readFileSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { pathToFileURL } from 'node:url';
 import { Script } from 'node:vm';
@@ -20,10 +20,17 @@ export function loadMain([, , command = '', ...words]: readonly string[]): Promi
   const isWanted = REPEATED_COMMANDS.includes(command) && !words.includes('--no-cache');
   // The cache of a user without a home lasts for only one command.
   const cache = isWanted && orNothing(cacheHome) ? orNothing(openCache) : undefined;
-  if (cache === undefined) return import(pathToFileURL(packagePath('dist', 'program', 'main.js')).href);
+  if (cache === undefined || !orNothing(() => isOwn(cache)))
+    return import(pathToFileURL(packagePath('dist', 'program', 'main.js')).href);
   const path = packagePath('dist', 'program', 'main-script.js');
-  const script = compile(path, new LastAnswer(cache, 'bytecode', [path, command]));
+  const script = compile(path, new LastAnswer(cache, 'bytecode', [path, command, process.arch]));
   return script.runInThisContext()(createRequire(path), pathToFileURL(path).href);
+}
+
+/** V8 runs bytecode unchecked, so the folder must not be another user's, or open to everybody. Windows has no such owners. */
+function isOwn(folder: string): boolean {
+  const { uid, mode } = statSync(folder);
+  return process.getuid === undefined || (uid === process.getuid() && (mode & 0o002) === 0);
 }
 
 /**

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, statSync, truncateSync } from 'node:fs';
+import { chmodSync, chownSync, existsSync, readdirSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { folderWith, labs } from '../../cli/labs.ts';
@@ -26,3 +26,17 @@ test('a usual command settles on its bytecode, and says the same with it, withou
   expect(await run(['list', '2A'])).toEqual(plain);
   expect(statSync(path).ino).not.toBe(ino);
 });
+
+async function expectNoBytecode(share: (folder: string) => void): Promise<void> {
+  const home = folderWith({ 'labs/other': '' });
+  share(join(home, 'labs'));
+  expect((await labs(['list', '2A'], { env: { XDG_CACHE_HOME: home } })).stdout).toContain('2A/initial-election');
+  expect(readdirSync(join(home, 'labs'))).toEqual(['other']);
+}
+
+test('a cache that everybody can write gets no bytecode', () =>
+  expectNoBytecode((folder) => chmodSync(folder, 0o1777)));
+
+test.skipIf(process.getuid?.() !== 0)('another user’s cache gets no bytecode', () =>
+  expectNoBytecode((folder) => chownSync(folder, 65_534, 65_534)),
+);
