@@ -65,12 +65,16 @@ export interface Cut {
   to: readonly number[];
   /** false: the direction works again. */
   isCut: boolean;
+  /** Present on ordered channels, where the messages wait for the end of the cut. */
+  onlyDelays?: true;
 }
 
 /** Loses every message in one direction: requests that way, and replies that way. The other direction works. */
 export const cut: FaultKind<Cut> = {
-  describe: ({ from, to, isCut }, name) =>
-    `${isCut ? 'drop' : 'deliver'} all messages from ${from.map(name).join(', ')} to ${to.map(name).join(', ')}`,
+  describe: ({ from, to, isCut, onlyDelays }, name) => {
+    const verb = isCut ? (onlyDelays ? 'delay' : 'drop') : 'deliver';
+    return `${verb} all messages from ${from.map(name).join(', ')} to ${to.map(name).join(', ')}`;
+  },
   groups: ({ from }) => [from],
   isRepair: ({ isCut }) => !isCut,
   inject: ({ from, to, isCut }, world) => world.network.updateLinks(from, to, { isCut }),

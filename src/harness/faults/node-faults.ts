@@ -88,7 +88,10 @@ export const pause: FaultKind<Pause> = {
       if (node.isAlive) node.deferred ??= [];
       return;
     }
-    for (const event of node.deferred ?? []) world.scheduler.reschedule(event);
+    const { deferred = [] } = node;
+    // On an ordered channel, a message that is due at this instant must not overtake them.
+    if (world.network.isOrdered) world.scheduler.rescheduleFirst(deferred);
+    else for (const event of deferred) world.scheduler.reschedule(event);
     node.deferred = undefined;
   },
 };

@@ -1,7 +1,7 @@
 import type { Scheduler } from '../simulation/scheduler.ts';
 import type { Link } from './link.ts';
 
-/** No two messages of a channel arrive at one instant, so the end of a pause cannot come between them. */
+/** The least time between two messages of a channel, so that the rounding of times cannot swap them. */
 const GAP_MS = 0.000_137;
 
 interface Channel {

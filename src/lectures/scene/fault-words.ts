@@ -25,7 +25,7 @@ function wordsOf(fault: AnyFault, names: (nodes: readonly number[]) => string): 
     case 'isolate':
       return `${names([fault.node])} is cut off from ${names(fault.from.filter((node) => node !== fault.node))}`;
     case 'cut':
-      return `messages ${names(fault.from)} → ${names(fault.to)} ${fault.isCut ? 'get lost' : 'arrive again'}`;
+      return `messages ${names(fault.from)} → ${names(fault.to)} ${fault.isCut ? (fault.onlyDelays ? 'wait' : 'get lost') : 'arrive again'}`;
     case 'link-quality': {
       const { latencyMs, duplicateProbability } = fault.change;
       const link = `messages ${names(fault.from)} → ${names(fault.to)}`;

@@ -14,6 +14,7 @@ import { Driver } from '../play/driver.ts';
 import type { OpenRealm } from '../protocol.ts';
 import { randomVerbs } from '../verbs/simulation-verbs.ts';
 import { OwnCluster } from './cluster.ts';
+import { mostDown } from './definition.ts';
 import { refusalsOf } from './refusals.ts';
 import { setupAround } from './setup.ts';
 import { Workload } from './workload.ts';
@@ -63,9 +64,7 @@ export class AddedRun extends Workload {
   mayStayDown({ kind }: SimNode): boolean {
     const { kinds, stopped } = this.cluster;
     const all = kinds.get(kind) ?? [];
-    const allowed = this.faults.stayDown?.[kind] ?? 0;
-    const most = allowed === 'minority' ? Math.floor((all.length - 1) / 2) : Math.min(allowed, all.length - 1);
-    return all.filter((node) => stopped.has(node)).length < most;
+    return all.filter((node) => stopped.has(node)).length < mostDown(this.faults.stayDown?.[kind] ?? 0, all.length);
   }
 
   /** Loads the lab, and lets its nodes get ready. */
@@ -80,8 +79,11 @@ export class AddedRun extends Workload {
     if (this.faults.work === undefined) return;
     // A shorter limit is meant for the lab's own tests, and leaves no time for our faults.
     const limitMs = Math.max(SCENARIO_MS, cluster.lab.limits?.testMs ?? 0);
+    this.isLabWorking = true;
     const work = cluster.code.work(this.#test.part, this.#clusterVerbs, () => cluster.lastSeen());
-    if (await endsWithin(cluster.world, limitMs, work)) return;
+    const hasEnded = await endsWithin(cluster.world, limitMs, work);
+    this.isLabWorking = false;
+    if (hasEnded) return;
     this.#driver.abort(new Mistake(`work() has not ended after ${limitMs / 1000} s`, 'look for a loop without an end'));
   }
 

@@ -31,7 +31,8 @@ export function prepareRandomFaults(world: World, test: AddedTest): PreparedTest
   const calls = new Calls();
   const busy = new Set<SimNode>();
   let operations = 0;
-  let isLabWorking = false;
+  /** Nodes have work of their own until then: for a round after the lab's `work` has returned, or always without one. */
+  let busyUntilMs = Number.POSITIVE_INFINITY;
 
   function begin(chosen: readonly SimNode[], operate = (clerk: SimNode) => workload.operate(clerk)): void {
     for (const clerk of chosen) {
@@ -47,8 +48,8 @@ export function prepareRandomFaults(world: World, test: AddedTest): PreparedTest
     if (idle.length > 0) begin(someOf(random, idle));
   }
 
-  /** Nodes that nobody gives work have some of their own. */
-  const hasWork = (): boolean => isLabWorking || (lab.model ? operations < OPERATIONS_MAX : !faults.work);
+  const hasWork = (): boolean =>
+    workload.isLabWorking || (lab.model ? operations < OPERATIONS_MAX : world.nowMs < busyUntilMs);
   const crashesFreely = workload.mortal.length > 0 && recoveryMs === undefined;
   const nemesis = new Nemesis(cluster, {
     servers: () => cluster.inService,
@@ -88,9 +89,8 @@ export function prepareRandomFaults(world: World, test: AddedTest): PreparedTest
   async function play(): Promise<void> {
     const crashes = new SingleCrashes({ workload, nemesis, random, work });
     await workload.begin();
-    isLabWorking = faults.work !== undefined;
     const labsWork = workload.playWork().then(() => {
-      isLabWorking = false;
+      if (faults.work) busyUntilMs = world.nowMs + ROUND_MS;
     });
     calls.watch(labsWork);
     const [crashShare, mixShare] = [random.pick([0, 0.3, 0.8]), random.pick([0, 0, 0.3, 0.8])];

@@ -87,6 +87,11 @@ export function workloadVerbs({ context, workload, limitMs, heal, verbs, exclusi
   let isChecking = false;
   async function finalCheck(call: Call): Promise<void> {
     if (isChecking) throw new Mistake('finalCheck() is called during a final check');
+    if (workload.isLabWorking)
+      throw new Mistake(
+        'finalCheck() is called in work(), while faults strike',
+        'leave it out: the final checks follow by themselves',
+      );
     isChecking = true;
     const { mayOmit } = cluster.faults;
     // `labs shrink` must not make a final check fail by leaving out a repair.

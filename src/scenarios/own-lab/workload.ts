@@ -30,6 +30,8 @@ export interface Repairs {
 /** Clerks make the operations that the lab's model draws, and in the end its reads. */
 export class Workload {
   readonly cluster: OwnCluster;
+  /** True while a part's own `work` runs, under the faults of an added test. */
+  isLabWorking = false;
   readonly #random: Random;
   /** What each busy clerk is doing. */
   readonly #running = new Map<SimNode, Promise<unknown>>();

@@ -16,6 +16,7 @@ const play = specifiedLabs();
 /** Without its short runs. */
 const ONE_RUN = { name: 'random-faults', variation: { surveys: true } } as const;
 const CRASHES = "crash: ['server']";
+const MINORITY = "stayDown: { server: 'minority' }";
 
 test.for([
   ['mutex', ["'fifo'", "'tcp'"], "expected 'fifo' for 'network'"],
@@ -24,8 +25,15 @@ test.for([
   ['gossip', [CRASHES, 'counts: { server: 5 }'], 'expected an array, each item a whole number from 1 to 9'],
   ['gossip', [CRASHES, 'counts: { node: [5] }'], "there is no option 'node'"],
   ['gossip', [CRASHES, "stayDown: { server: 'all' }"], "expected 'minority' or a whole number"],
+  ['mutex', [/count: 3(.*)faults: \{/s, 'count: 1$1faults: { stayDown: { server: 1 },'], 'the only node must remain'],
+  ['mutex', [/count: 3(.*)faults: \{/s, `count: 1$1faults: { ${MINORITY}, counts: { server: [2] },`], 'is no minority'],
 ] as const)('a wrong world of %s is refused: %s', async ([lab, change, message]) => {
   expect((await compile(labText(lab, change))).message).toContain(message);
+});
+
+test('nodes may stay down if only some runs have enough of them', async () => {
+  const change = [/count: 3(.*)faults: \{/s, `count: 2$1faults: { ${MINORITY}, counts: { server: [3] },`] as const;
+  expect((await compile(labText('mutex', change))).message).toBeUndefined();
 });
 
 describe('a lab without a model', () => {
@@ -52,6 +60,22 @@ describe('a lab without a model', () => {
     const change = ['await server.leave();', "assert.fail('no way out');"] as const;
     const { failure } = await play('mutex', { ...ONE_RUN, change });
     expect([failure.rule, failure.message]).toEqual(['mutex.tests-pass', 'the test’s assertion fails: “no way out”']);
+  });
+
+  test('cannot make the final checks in its work', async () => {
+    const change = ['sleep }) {', 'sleep, finalCheck }) { await finalCheck();'] as const;
+    const { failure } = await play('mutex', { ...ONE_RUN, change });
+    expect(failure).toMatchObject({
+      cause: 'broken-scenario',
+      message: expect.stringContaining('is called in work()'),
+    });
+  });
+
+  test('meets faults for a round after its work has returned', async () => {
+    const change = ['await Promise.all(nodes.server.map(visit));', ''] as const;
+    const { failure, faults } = await play('mutex', { ...ONE_RUN, change });
+    expect(failure).toBeNull();
+    expect(faults.at(-1).atMs).toBeGreaterThan(5000);
   });
 });
 
