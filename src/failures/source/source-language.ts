@@ -9,6 +9,11 @@ export interface SourceLanguage {
   testFile?: RegExp;
   /** The name of tree-sitter's grammar, which the build has to copy. */
   grammar: string;
+  /**
+   * What to parse in place of a file in which the grammar finds an error. All offsets and lines stay as they are. Newer syntax is
+   * respelled, and a declaration that still does not parse is blank, since the parser's recovery may swallow all that follows.
+   */
+  standIn?: (text: string, parses: (text: string) => boolean) => string;
   read(file: string, text: string, root: Node): SourceTree;
   /** The same text for all files whose names see each other. */
   packageOf(file: string): string;

@@ -1,5 +1,6 @@
 import type { ProbeCode, SourceLanguage } from '../../../failures/source/source-language.ts';
 import { GoReader } from './go-reader.ts';
+import { standIn } from './grammar-gaps.ts';
 
 /** See `src/languages/go/guest/prints`. A comparison fits every named Boolean type, and needs no generics. */
 const PROBE_CODE: ProbeCode = {
@@ -20,6 +21,7 @@ export const GO_SOURCE: SourceLanguage = {
   sourceFile: /\.go$/,
   testFile: /_test\.go$/,
   grammar: 'go',
+  standIn,
   read: (file, text, root) => new GoReader(file, text).read(root),
   packageOf: (file) => file.replace(/[^/\\]*$/, ''),
   hasExactCalls: true,
