@@ -50,6 +50,8 @@ test.each([
   'x, y, z := new([]int{1}), new([]int), new(chan int)',
   'x := Args{Term: new(int64(3)), Done: new(<-done)}',
   'x, y := new(1), func(a int) List[int] { return nil }',
+  'x := make([]int, *new(n + 1))',
+  'make := f; x := make(n - 1)',
   'x := rf.log.fold[int, []string]',
   'x, y := new(pair.Of[int, string]{}), rf.log.fold[int, string](a)',
   'type Set[T comparable] = map[T]bool; x := new(1)',

@@ -19,7 +19,7 @@ export function standIn(source: string, parses: Parses): string {
   const tokens = tokensOf(source);
   const text = patched(source, [
     ...withoutTypeParameters(source, tokens),
-    ...newAsFunction(source, tokens, parses),
+    ...asOrdinaryCalls(source, tokens, parses),
     ...oneTypeArgument(source, tokens),
   ]);
   const unread = declarationsOf(tokens).filter(({ at, end }) => !parses(`${text.slice(at, end)}\n`));
@@ -42,16 +42,19 @@ function withoutTypeParameters(source: string, tokens: readonly Token[]): Patch[
   });
 }
 
-/** The grammar expects a type after `new`. With an expression (Go 1.26), it gets another name. */
-function newAsFunction(source: string, tokens: readonly Token[], parses: Parses): Patch[] {
+/** The grammar expects a type after `new` and `make`. So `new(expr)` (Go 1.26) and a student's own `make` get other names. */
+function asOrdinaryCalls(source: string, tokens: readonly Token[], parses: Parses): Patch[] {
   const calls = tokens.flatMap(({ text, at }, index) => {
     const open = tokens[index + 1];
     const close = tokens[open?.closer ?? -1];
-    return text === 'new' && open?.text === '(' && close !== undefined ? { at, end: close.end } : [];
+    const isCall = (text === 'new' || text === 'make') && open?.text === '(';
+    return isCall && close !== undefined ? { name: text, at, end: close.end } : [];
   });
-  return calls.flatMap(({ at, end }, index) => {
+  return calls.flatMap(({ name, at, end }, index) => {
     const holdsAnother = (calls[index + 1]?.at ?? end) < end;
-    return holdsAnother || !parses(`var _ = ${source.slice(at, end)}\n`) ? { at, text: 'New' } : [];
+    // A type holds no such call, but a size may. Only the innermost calls are tried, so that no text is parsed twice.
+    const isOrdinary = holdsAnother ? name === 'new' : !parses(`var _ = ${source.slice(at, end)}\n`);
+    return isOrdinary ? { at, text: name.toUpperCase() } : [];
   });
 }
 
