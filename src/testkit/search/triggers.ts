@@ -62,7 +62,7 @@ export class Triggers implements Observer {
   }
 
   get hasSeenChanges(): boolean {
-    return this.#counts.keys().some((kind) => kind.startsWith(CHANGED));
+    return [...this.#counts.keys()].some((kind) => kind.startsWith(CHANGED));
   }
 
   /** A kind that has occurred in this run. */

@@ -20,7 +20,7 @@ const OPENERS: ReadonlyMap<string, string> = new Map([
 /** The tokens of any text, without comments. An operator or a number may be several tokens. */
 export function tokensOf(source: string): Token[] {
   const tokens: Token[] = [];
-  const open = new Map<string, Token[]>(OPENERS.values().map((bracket) => [bracket, []]));
+  const open = new Map<string, Token[]>(Array.from(OPENERS.values(), (bracket) => [bracket, []]));
   for (const { 0: text, index: at } of source.matchAll(TOKEN)) {
     if (text.startsWith('//') || text.startsWith('/*')) continue;
     const startsLine = source.slice(tokens.at(-1)?.end ?? 0, at).includes('\n');
