@@ -17,6 +17,7 @@ import { folderWith } from '../../../cli/labs.ts';
 import { writeFiles } from '../../../hand-ins.ts';
 
 const FILES = { 'raft.ts': 'one', '.git/HEAD': 'ref: refs/heads/a', 'node_modules/a/HEAD': 'a' };
+const LEAVES_SOCKET = `require('node:net').createServer().listen('socket', () => process.exit())`;
 const digestAt = (...tops: string[]) => fingerprintOf(tops)?.digest;
 
 /** Replaces a file's content, and keeps its time of modification. */
@@ -43,7 +44,7 @@ describe.skipIf(process.platform !== 'linux')('the fingerprint of an upload', ()
     ['a file in place of a link', (top) => [rmSync(join(top, 'link')), writeFiles(top, { link: 'raft.ts' })]],
     ['the branch of a clone', (top) => writeFiles(top, { '.git/HEAD': 'ref: refs/heads/b' })],
     ['a folder that is not graded', (top) => writeFiles(top, { 'node_modules/a/HEAD': 'b' })],
-    ['a pipe', (top) => execFileSync('mkfifo', [join(top, 'pipe')])],
+    ['a socket', (top) => execFileSync(process.execPath, ['-e', LEAVES_SOCKET], { cwd: top })],
     ['a name that is not UTF-8', (top) => writeFileSync(Buffer.from(`${top}/\xff`, 'latin1'), '')],
   ])('notices %s', (_, change) => {
     const top = upload();
