@@ -33,3 +33,13 @@ export const IN_GO: NamedBug[] = [
     }),
   ),
 ];
+
+/** The bugs whose screen of `labs explain` is stored, too: some of each lab, and of each kind of failure. */
+export const EXPLAINED: ReadonlySet<string> = new Set([
+  ...'A01 C01 C09 H01 H10 K01 K02 K03 K14 K22 K35 L01 M01 M08 M15 P01 Q01 R01 R07 R12 R19 R28 R40 R55 S01 S06 S14 S25'
+    .split(' ')
+    .map((id) => `typescript/${id}`),
+  ...'always-truncates fixed-timeout index-only local-get lock-twice longer-log-wins stays-frozen temporary-output'
+    .split(' ')
+    .map((id) => `go/${id}`),
+]);

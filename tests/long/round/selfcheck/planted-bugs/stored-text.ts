@@ -1,9 +1,13 @@
 import { join, relative } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
 import { Chalk } from 'chalk';
+import { hintsFor } from '../../../../../src/failures/explain/hint-for.ts';
 import { rootCauseOf } from '../../../../../src/failures/explain/root-cause-of.ts';
 import { SourceFiles } from '../../../../../src/failures/own-code/source-files.ts';
 import { causesOf } from '../../../../../src/report/causes.ts';
 import { makeDocument } from '../../../../../src/report/document.ts';
+import { formatExplanation } from '../../../../../src/report/explanation/format-explanation.ts';
+import { storyOf } from '../../../../../src/report/explanation/story-of.ts';
 import { lastScreen } from '../../../../../src/report/last-screen.ts';
 import { runContext } from '../../../../../src/round/plan/plan.ts';
 
@@ -31,6 +35,17 @@ function screenOf(full): string[] {
   // The student works in the folder, whose path would otherwise decide where rows break.
   const document = JSON.parse(JSON.stringify(made).replaceAll(`${folder}/`, ''));
   return lastScreen(document, causesOf(document), new Chalk({ level: 0 }), CLOSING);
+}
+
+/** The screen of `labs explain`, likewise without local variables. */
+export function storedExplanation(full): string {
+  if (!full) return 'no failure with statements\n';
+  const { failure, folder, plannedRun, run, workspace } = full;
+  const story = storyOf(failure, full, { folder });
+  const hinted = { ...run, failure: { ...failure, ...story.advice } };
+  const hints = hintsFor({ plannedRun, run: hinted }, [], workspace.config);
+  const rows = formatExplanation({ failure, hints }, story, { rows: 38, columns: 100 });
+  return stripVTControlCharacters([...rows, ''].join('\n')).replaceAll(`${folder}/`, '');
 }
 
 function quotedOn(screen: string[]): string[] {

@@ -1,4 +1,4 @@
-// Each bug is planted once. Its run gives the lost point, the answers of the verifiers, and the screen of `labs test`.
+// Each bug is planted once. Its run gives the lost point, the answers of the verifiers, and the stored screens.
 // `npm run renew` stores the screens again, and their diff shows what a change has done.
 
 import { describe, expect, type TestContext, test } from 'vitest';
@@ -16,8 +16,8 @@ import { hasGo } from '../../../../go/has-go.ts';
 import { hasStoredGo } from '../../../../references.ts';
 import type { Shard } from '../../../../shard.ts';
 import { type Build, explainFailed, planted, withBuild } from '../../../failures/explain-bug.ts';
-import { IN_GLOMERS, IN_GO, IN_TYPESCRIPT, type NamedBug } from './bugs.ts';
-import { storedText } from './stored-text.ts';
+import { EXPLAINED, IN_GLOMERS, IN_GO, IN_TYPESCRIPT, type NamedBug } from './bugs.ts';
+import { storedExplanation, storedText } from './stored-text.ts';
 
 const costsPoints = ({ run }: FinishedRun) => VERDICTS[run.status] === 'failed';
 
@@ -52,8 +52,8 @@ async function expectNothingRefuted(failed: Failed, recorded: Observed | undefin
 // In the same folder, Go compiles only the packages that a bug has changed.
 const folderOf = remembered(() => folderWith({}));
 
-/** @returns the text of the bug's screen. */
-function expectCaught(named: NamedBug): Promise<string> {
+/** @returns the bug's screens of `labs test` and `labs explain`. */
+function expectCaught(named: NamedBug): Promise<{ test: string; explain: string }> {
   const [, bug] = named;
   const { folder, faults } = planted(bug, folderOf(bug.solution));
   return withBuild(folder, bug, async (build) => {
@@ -67,17 +67,18 @@ function expectCaught(named: NamedBug): Promise<string> {
     const { full, recorded } = await explainFailed(failed, build);
     expect.soft(full?.isRefuted ?? false, 'the explanation refutes its failure').toBe(false);
     await expectNothingRefuted(failed, recorded, build);
-    return storedText(full, { folder, faults });
+    return { test: storedText(full, { folder, faults }), explain: storedExplanation(full) };
   });
 }
 
 async function expectCaughtAsStored(named: NamedBug, { skip }: TestContext): Promise<void> {
   const [name, { solution }] = named;
-  const screen = await expectCaught(named);
+  const screens = await expectCaught(named);
   skip(solution !== 'typescript' && !hasStoredGo(), 'the screens are stored for another version of Go');
-  await expect(screen).toMatchFileSnapshot(
-    packagePath('tests', 'fixtures', 'explanations', `${name.toLowerCase()}.txt`),
-  );
+  const file = `${name.toLowerCase()}.txt`;
+  await expect.soft(screens.test).toMatchFileSnapshot(packagePath('tests', 'fixtures', 'explanations', file));
+  if (EXPLAINED.has(name))
+    await expect(screens.explain).toMatchFileSnapshot(packagePath('tests', 'fixtures', 'explain-screens', file));
 }
 
 export function defineTests(shard: Shard): void {
