@@ -94,9 +94,34 @@ test('other words list the pages that mention them, with a page that has them in
   expect(stdout).not.toContain('labs help debugging');
 });
 
+test.each([
+  ['schedule', 'which-tests-run'],
+  ['search', 'which-tests-run'],
+  ['reference/search.md', 'which-tests-run'],
+  ['stricter-tests', 'which-tests-run'],
+  ['course-tests', 'which-tests-run'],
+  ['guide/rare-bugs', 'which-tests-run'],
+  ['go-commands', 'guide/go'],
+  ['specifications', 'lab'],
+  ['base', 'pull-requests'],
+  ['native-machine', 'machines'],
+  ['planted-bugs', 'install'],
+  ['reference-solutions', 'install'],
+  ['architecture', 'install'],
+  ['the marking', 'points'],
+])('%s is no page, and the search leads to %s first', async (words, name) => {
+  const [heading, first] = (await help(words)).stdout.split('\n');
+  expect(heading).toBe(`These pages mention '${words}':`);
+  expect(first).toContain(`labs help ${name} `);
+});
+
+test('the pages for contributors are no topics, even in a clone', () => {
+  expect(topicsFor(makeProgram()).filter(({ path }) => path.includes('internals'))).toEqual([]);
+});
+
 test('a word that no page has is refused, even if it is a path or a pattern', async () => {
   expect(await help('debuging')).toMatchObject({ exitCode: 2, stderr: expect.stringContaining("mean 'debugging'?") });
-  for (const word of ['../package.json', '.*(', '']) expect((await help(word)).exitCode, word).toBe(2);
+  for (const word of ['../package.json', '.*(', '', '-']) expect((await help(word)).exitCode, word).toBe(2);
 });
 
 test('every page is reached by its name, and shows no markup', () => {

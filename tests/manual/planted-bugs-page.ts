@@ -12,9 +12,9 @@ export function plantedBugsPage(): string {
     '# Planted bugs',
     [
       `To check our tests, we plant ${bugs.length} bugs in the TypeScript reference solutions, one at a time. Each line names a test,`,
-      'and one bug that loses points in it. If your code fails a test, look here for a typical cause.',
+      'and one bug that loses points in it. If a student fails a test, look here for a typical cause.',
     ].join('\n'),
-    'With the [reference solutions](../install.md#the-reference-solutions) installed, you can run any of these bugs:',
+    'With this package installed beside `labs`, you can run any of these bugs:',
     [
       '```sh skip=clone',
       'labs demo R21                        # show the mistake, the failure and its explanation',

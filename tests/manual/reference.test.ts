@@ -11,12 +11,12 @@ import { rulesPage } from './rules-page.ts';
 const read = (path: string) => readFileSync(packagePath('docs', path), 'utf8');
 
 test.each([
-  ['cli.md', cliPage],
-  ['config.md', configPage],
-  ['planted-bugs.md', plantedBugsPage],
-  ['rules.md', rulesPage],
-])('%s is up to date; `npm run manual` writes it', async (name, generate) => {
-  await expect(generate()).toMatchFileSnapshot(packagePath('docs', 'reference', name));
+  ['docs/reference/cli.md', cliPage],
+  ['docs/reference/config.md', configPage],
+  ['docs/reference/rules.md', rulesPage],
+  ['reference/planted-bugs/README.md', plantedBugsPage],
+])('%s is up to date; `npm run manual` writes it', async (path, generate) => {
+  await expect(generate()).toMatchFileSnapshot(packagePath(path));
 });
 
 test('the troubleshooting page has a row for every status, finding and exit code', () => {

@@ -65,12 +65,12 @@ export function rulesPage(): string {
     [
       'TypeScript has to follow our instructions. Go has to follow the course’s pages, which demand less. An _error_ costs points, and a',
       '_warning_ does not. No test looks for what is _allowed_. Every rule and fault that this table does not list is an error in both languages.',
-      'A rule may weigh less in the [short runs](stricter-tests.md#short-runs) of a stricter test.',
+      'A rule may weigh less in the [short runs](which-tests-run.md#short-runs) of a stricter test.',
     ].join('\n'),
     table(['rule or fault', 'TypeScript', 'Go'], differences()),
     'If a fault is a warning, a failure costs points only if it also happens without that fault.',
     '## Minor rules',
-    '[The marking](grading-rules.md#the-marking) says what these rules cost.',
+    '[The marking](points.md#the-marking) says what these rules cost.',
     table(['rule', 'tests that are about it', 'not minor in'], minorRules()),
     ...CONTRACTS.flatMap(section),
   );

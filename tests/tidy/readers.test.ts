@@ -13,7 +13,7 @@ function shownText(page: string, exceptSection?: string): string {
 }
 
 describe('a reader who writes TypeScript never meets Go', () => {
-  const PAGES_OF_GO = 'go|go\\.zh|go-test|go-commands|concurrency|machines|course-tests|own-tests|tutorial';
+  const PAGES_OF_GO = 'go|go\\.zh|go-test|concurrency|machines|own-tests|tutorial';
   const WORDS_OF_GO = [
     /\bGo\b|\bgo (test|mod)\b|\.go\b|--go\b/g,
     /\b(golang|goroutines?|handouts?|originals|our versions?|real[ -]clock|WebAssembly(?!`)|native(ly)?|data races?)\b/gi,
@@ -31,17 +31,17 @@ describe('a reader who writes TypeScript never meets Go', () => {
     expect(goIn(text)).toEqual(words);
   });
 
-  const GUIDES = 'running-tests report debugging rare-bugs prints ui scenarios pull-requests typescript'.split(' ');
+  const GUIDES = 'running-tests report debugging prints ui scenarios pull-requests typescript'.split(' ');
   it.each([
     ...GUIDES.map((name) => `guide/${name}.md`),
-    ...['node', 'scenarios', 'stricter-tests'].map((name) => `reference/${name}.md`),
+    ...['node', 'scenarios'].map((name) => `reference/${name}.md`),
     'troubleshooting.md',
     'tutorial-typescript.md',
   ])('in %s', (page) => {
-    expect(goIn(shownText(page)), 'move it to docs/reference/go-commands.md').toEqual([]);
+    expect(goIn(shownText(page)), 'move it to docs/guide/go.md').toEqual([]);
   });
 
-  it.each(['README.md', 'install.md'])('in %s, except for one pointer to Go’s pages', (page) => {
+  it.each(['README.md', 'install.md', 'reference/which-tests-run.md'])('in %s, except for one section', (page) => {
     expect(goIn(shownText(page, 'If you use Go'))).toEqual([]);
   });
 });
@@ -63,6 +63,11 @@ describe('a user needs only the archive', () => {
   it('finds a clone and a file that does not ship', () => {
     const text = '`src/labs/README.md` in a clone, unlike src/raft.ts and reference/systems/README.md';
     expect(detoursIn(text)).toEqual(['in a clone', 'src/labs/README.md']);
+  });
+
+  it('no page for users links to a page for contributors', () => {
+    expect(files).toContain('!docs/internals/**');
+    expect(PAGES.filter((page) => /\]\([^)]*internals\//.test(shownText(page)))).toEqual([]);
   });
 
   it('no page for users sends them to the repository', () => {

@@ -6,7 +6,10 @@ import type { DemoOptions } from './run-demo.ts';
 export function demoCommand(): Command {
   const command = new Command('demo')
     .description('plant a bug in a small program, and watch labs find it')
-    .argument('[bug]', 'a bug from docs/reference/planted-bugs.md (default: a stale read in a small auction)')
+    .argument(
+      '[bug]',
+      'a planted bug of the package labs-reference, such as R21 (default: a stale read in a small auction)',
+    )
     .option('--go', 'use a program in Go instead of TypeScript')
     .option('--exercise <dir>', 'only write the broken program into a new folder, for you to debug')
     .option('--html <file>', 'file for the web page that shows the run', 'labs-demo.html')

@@ -69,7 +69,7 @@ function labsOf(course: Course, name: string): string[] {
 }
 
 function printMentions(topics: readonly Topic[], phrase: string): void {
-  const found = phrase.trim() === '' ? [] : topicsMentioning(topics, phrase);
+  const found = topicsMentioning(topics, phrase);
   if (found.length === 0) {
     const names = topics.map(({ name }) => name);
     throw new LabsError('unknown-name', `no page is called '${phrase}', and none mentions it`, {

@@ -24,12 +24,13 @@ export type Labs = Pick<LoadedConfig, 'course' | 'scenarioFiles'>;
 /** The pages that are not named after their files. */
 const NAMES: Readonly<Record<string, string>> = {
   'CHANGELOG.md': 'upgrading',
+  'KNOWN-FAULTS.md': 'known-faults',
   'docs/README.md': 'manual',
   'instructions/README.md': 'instructions',
 };
 
-/** Of two pages with one name, that for more readers keeps the short name. */
-const FOLDERS = ['docs', 'instructions', 'docs/guide', 'docs/teaching', 'docs/reference', 'docs/internals', '.'];
+/** The folders of users' pages. Of two pages with one name, that for more readers keeps the short name. */
+const FOLDERS = ['docs', 'instructions', 'docs/guide', 'docs/teaching', 'docs/reference', '.'];
 
 /**
  * The pages of the manual, and the instructions for a course's labs.
@@ -37,7 +38,9 @@ const FOLDERS = ['docs', 'instructions', 'docs/guide', 'docs/teaching', 'docs/re
  * @param commands the names of the commands, which no page can have.
  */
 export function topicsOf({ course, scenarioFiles = [] }: Labs, commands: readonly string[]): Topic[] {
-  const manual = [...filesBelow(packagePath(), 'docs').filter((path) => path.endsWith('.md')), 'CHANGELOG.md'];
+  const manual = [...filesBelow(packagePath(), 'docs'), 'CHANGELOG.md', 'KNOWN-FAULTS.md'].filter(
+    (path) => path.endsWith('.md') && FOLDERS.includes(posix.dirname(path)),
+  );
   const rank = ({ path }: { path: string }): number => FOLDERS.indexOf(posix.dirname(path));
   const labFolders = new Map(scenarioFiles.map(({ lab, labFolder }) => [lab?.name, labFolder]));
   const pages: { path: string; text: string; folder?: string | undefined }[] = [
@@ -71,19 +74,43 @@ export function topicsCalled(topics: readonly Topic[], word: string): Topic[] {
   return topics.filter(({ name, path }) => [name, longName(path), posix.basename(path, '.md')].includes(wanted));
 }
 
-/** The pages in which a phrase occurs: first those with the phrase in a heading, then by how often it occurs. */
+/**
+ * The pages that are about a phrase, or mention it. Pages that have all its words in a heading come first, the shortest
+ * heading before the others, and then those that mention it most often. So the name or path of a page that has become a
+ * section leads to that section's page.
+ */
 export function topicsMentioning(topics: readonly Topic[], phrase: string): Topic[] {
-  const plain = (text: string): string => text.toLowerCase().replaceAll('’', "'").replaceAll(/\s+/g, ' ');
-  const countIn = (text: string): number => plain(text.replaceAll(/\]\([^)]*\)/g, ']')).split(plain(phrase)).length - 1;
+  const path = longName(phrase);
+  const wanted = plain(FOLDERS.includes(`docs/${posix.dirname(path)}`) ? posix.basename(path) : phrase);
+  if (wanted === '') return [];
   return topics
     .map((topic) => ({
       topic,
-      inHeadings: countIn(topic.markdown.match(/^#+ .*/gm)?.join('\n') ?? ''),
-      inText: countIn(topic.markdown),
+      nearness: Math.max(0, ...headingsOf(topic).map((heading) => nearnessOf(heading, wanted))),
+      mentions: plain(topic.markdown).split(wanted).length - 1,
     }))
-    .filter(({ inText }) => inText > 0)
-    .sort((a, b) => b.inHeadings - a.inHeadings || b.inText - a.inText)
+    .filter(({ nearness, mentions }) => nearness > 0 || mentions > 0)
+    .sort((a, b) => b.nearness - a.nearness || b.mentions - a.mentions)
     .map(({ topic }) => topic);
+}
+
+function headingsOf({ markdown }: Topic): string[] {
+  return (markdown.match(/(?<=^#+ ).*/gm) ?? []).map(plain);
+}
+
+/** The share of a heading's words that the phrase has, or 0 unless each word of the phrase begins one of them. */
+function nearnessOf(heading: string, phrase: string): number {
+  const [words, wanted] = [heading.split(' '), phrase.split(' ')];
+  return wanted.every((start) => words.some((word) => word.startsWith(start))) ? wanted.length / words.length : 0;
+}
+
+/** A text without what readers do not type alike: case, hyphens, possessives, marks of code and the targets of links. */
+function plain(text: string): string {
+  return text
+    .toLowerCase()
+    .replaceAll(/\]\([^)]*\)|['’]s\b|[`[]/g, '')
+    .replaceAll(/[\s-]+/g, ' ')
+    .trim();
 }
 
 function longName(path: string): string {

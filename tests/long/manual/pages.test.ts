@@ -32,12 +32,14 @@ test('every picture is drawn by a page', () => {
 
 // tests/tidy checks the headings that links name.
 test('every link leads to a file of the installed package', () => {
-  const dead = PAGES.flatMap((page) =>
+  expect(existsSync(join(machine.installed, 'docs', 'internals'))).toBe(false);
+  const dead = PAGES.filter((page) => !page.startsWith('docs/internals/')).flatMap((page) =>
     stepsIn(page, machine.installed)
       .filter(({ kind }) => kind === 'prose' || kind === 'picture:')
       .flatMap(({ source }) => [...source.matchAll(/\]\((?!\w+:)([^)#\s]+)/g)])
       .filter(([, file]) => !existsSync(join(machine.installed, dirname(page), file)))
       .map(([, file]) => `${page}: ${file}`),
   );
-  expect(dead).toEqual([]);
+  // The README is also the repository's first page, and sends contributors on.
+  expect(dead).toEqual(['README.md', 'README.zh.md'].map((page) => `${page}: docs/internals/architecture.md`));
 });
