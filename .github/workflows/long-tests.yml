@@ -17,8 +17,8 @@ jobs:
       # The sandbox makes namespaces and mounts /proc, which Docker forbids by default. Some tests wait until orphans are reaped.
       options: --privileged --init --shm-size 1g
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - name: Allow user namespaces to ordinary users

@@ -20,7 +20,7 @@ jobs:
       # A pull request is tested as a merge commit. Its first parent is the target, which may be newer than the event's base.sha.
       BASE: ${{ github.event_name == 'pull_request' && 'HEAD^1' || github.event.merge_group.base_sha }}
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           # A merge queue may put any number of commits on its base, and the base may have an older commit of a submodule.
           fetch-depth: 0
@@ -36,7 +36,7 @@ jobs:
           base: ${{ env.BASE }}
       # A course may name a repository of labs instead. A private one also needs the secret LABS_TOKEN.
       - if: ${{ vars.LABS_REPOSITORY != '' }}
-        uses: actions/checkout@v6
+        uses: actions/checkout@v7
         with:
           repository: ${{ vars.LABS_REPOSITORY }}
           ref: ${{ vars.LABS_REF }}
