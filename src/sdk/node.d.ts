@@ -2,6 +2,8 @@
 
 /** The parts of Node that a simulated server has. Whatever is not declared here does not exist there. */
 
+/// <reference lib="esnext.disposable" />
+
 declare namespace NodeJS {
   /** A timer is a number that also has Node's methods. */
   type Timeout = number;
@@ -49,6 +51,8 @@ interface Number {
   ref(): number;
   unref(): number;
   hasRef(): boolean;
+  /** Clears the timer at the end of the block that declares it with `using`. */
+  [Symbol.dispose](): void;
 }
 
 // biome-ignore format: a list of words

@@ -50,6 +50,10 @@ for await (const v of timers.setInterval(2, 'v', { signal: AbortSignal.timeout(9
 let n = 0; return new Promise((resolve) => { const t = setTimeout(() => (++n < 3 ? t.refresh() : resolve(n)), 1); })
 let n = 0; const t = setTimeout(() => n++, 1); await timers.setTimeout(1); t.refresh(); await timers.setTimeout(1); return n
 let n = 0; const t = plain.setTimeout(() => n++, 1).refresh(); clearTimeout(t); t.refresh(); clearInterval(+setInterval(() => n++)); setTimeout(() => n++).close(); await timers.setTimeout(9); return n
+let n = 0; { using once = setTimeout(() => n++, 1), often = setInterval(() => n++, 1), soon = setImmediate(() => n++); } await timers.setTimeout(5); return n
+let n = 0; { await using kept = setTimeout(() => n++, 1); await timers.setTimeout(5); await using cleared = setTimeout(() => n++, 2); } await timers.setTimeout(5); return n
+let n = 0; const [a, b] = [new DisposableStack(), new AsyncDisposableStack()], t = setTimeout(() => n++, 2); const same = a.use(t) === t; b.use(setInterval(() => n++, 2)); a.dispose(); await b.disposeAsync(); await timers.setTimeout(5); return [n, same]
+{ using text = 'a'; }
 const t = setTimeout(() => {}); return [t.hasRef(), t.unref() === t, t.hasRef(), t.ref().hasRef(), setImmediate(() => {}).unref().hasRef()]
 return ['md5', 'sha1', 'sha224', 'SHA256', 'sha384', 'sha512'].map((n) => [crypto.createHash(n).update('a').copy().update('ff', 'hex').update(new Uint16Array([258])).digest('base64url'), crypto.createHmac(n, 'k').update('é').digest(), crypto.hash(n, 'a')])
 return [crypto.randomUUID().length, crypto.randomBytes(70000).length, crypto.randomInt(3, 4), crypto.randomFillSync(new Uint32Array(2), 1)[0], crypto.webcrypto.getRandomValues(new Uint8Array(2)).length, await util.promisify(crypto.randomInt)(1)]

@@ -22,6 +22,7 @@ import type { LabEntry } from '../../../testkit/lab-test/lab-entry.ts';
 import { asAbsentMember, buildError, describeError, OUR_FILE, refuse, unofferedPackages } from './build-error.ts';
 import type { BundleRequest } from './bundle-request.ts';
 import { withClassNames } from './class-names.ts';
+import { withDisposableTimers } from './disposable-timers.ts';
 import { importRules } from './import-rules.ts';
 import { locateEntry } from './locate.ts';
 import { REQUIRE_MARKS, withMainModule } from './main-module.ts';
@@ -98,8 +99,9 @@ export async function bundleSubmission(request: BundleRequest): Promise<BuiltBun
   if (absent.length > 0) throw buildError(absent);
   const { standalone } = request.entry;
   const strict = withStrictModules(code, result.metafile, standalone ? STANDALONE_OPENING : 'return (() => {');
+  const started = withMainModule(strict, map, standalone && realPath(request.entryPath));
   return {
-    code: await withClassNames(withMainModule(strict, map, standalone && realPath(request.entryPath)), map),
+    code: await withClassNames(withDisposableTimers(started), map),
     map,
     inputs: Object.keys(result.metafile.inputs)
       .filter((input) => !/^labs-(glue\.js$|[\w-]+:)/.test(input))

@@ -70,6 +70,14 @@ export class Timers {
     define(Number.prototype, 'hasRef', function (this: number) {
       return !unreferenced.has(Number(this));
     });
+    define(Number.prototype, Symbol.dispose, Reflect.get(Number.prototype, 'close'));
+    for (const { prototype } of [DisposableStack, AsyncDisposableStack]) {
+      const use = prototype.use as (value: unknown) => unknown;
+      define(prototype, 'use', function (this: unknown, value: unknown) {
+        use.call(this, typeof value === 'number' ? Object(value) : value);
+        return value;
+      });
+    }
   }
 
   fire(timerId: number): void {

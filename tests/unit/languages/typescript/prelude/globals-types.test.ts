@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import vm from 'node:vm';
 import { expect, test } from 'vitest';
+import { packagePath } from '../../../../../src/base/package-path.ts';
 import { NODE_MODULES } from '../../../../../src/harness/realm/node-modules.ts';
 import { folderWith } from '../../../../cli/labs.ts';
 import { tsc } from '../../../../tsc.ts';
@@ -10,8 +11,8 @@ import { bootNode } from './node-realm.ts';
 const GLOBALS = fileURLToPath(new URL('../../../../../src/sdk/globals.d.ts', import.meta.url));
 
 /** The errors that a strict compiler without the DOM's or Node's types reports for a program. */
-function errorsIn(program: string): string[] {
-  const options = '--lib es2023 --target es2023 --module esnext --strict --exactOptionalPropertyTypes --noEmit';
+function errorsIn(program: string, lib = 'es2023'): string[] {
+  const options = `--lib ${lib} --target es2023 --module esnext --strict --exactOptionalPropertyTypes --noEmit`;
   const output = tsc([...options.split(' '), GLOBALS, 'program.ts'], folderWith({ 'program.ts': program }));
   return output
     .split('\n')
@@ -79,6 +80,7 @@ test('everyday Node type-checks, and so do timers as numbers', () => {
       import { inspect, promisify } from 'node:util';
       let timer: NodeJS.Timeout | undefined = setTimeout(() => {}, 5).unref();
       timer.refresh();
+      { using interval = setInterval(() => {}, 5); new DisposableStack().use(interval); }
       let id: ReturnType<typeof setTimeout> = 0;
       class Log extends EventEmitter<{ commit: [index: number] }> { [inspect.custom]() { return 'log'; } }
       new Log().on('commit', (index) => index.toFixed()).emit('commit', 1);
@@ -103,4 +105,23 @@ test('exactly the globals of a node are declared', () => {
   const language = new Set(plain.filter((name) => name !== 'console'));
   const names = bootNode().evaluate('Object.getOwnPropertyNames(globalThis)') as string[];
   expect([...new Set(declared)].sort()).toEqual([...names].filter((name) => !language.has(name)).sort());
+});
+
+/** Annex B's leftovers, V8's own members, and those whose types have gone. */
+const UNTYPED = /^(__.*__|constructor|[gs]etYear|toGMTString|captureStackTrace|stackTraceLimit|arguments|caller)$/;
+
+test('a workspace’s types know the built-ins that run, and no others', () => {
+  const { lib } = JSON.parse(
+    readFileSync(packagePath('templates', 'workspace', 'tsconfig.json'), 'utf8'),
+  ).compilerOptions;
+  const classes = 'Array Date Error Iterator Map Number Object Promise Set String Uint8Array WeakMap'.split(' ');
+  const owners = ['JSON', 'Math', 'Reflect', ...classes, ...classes.map((name) => `${name}.prototype`)];
+  const { evaluate } = bootNode();
+  const checks = owners.flatMap((owner) => {
+    const names = evaluate(`Object.getOwnPropertyNames(${owner})`).filter((name) => !UNTYPED.test(name));
+    return [...names].map((name) => `void ${owner}.${name};`);
+  });
+  expect(checks).toContain('void Map.prototype.getOrInsert;');
+  expect(errorsIn(checks.join('\n'), lib.join())).toEqual([]);
+  expect(errorsIn('Math.sumPrecise([]);', lib.join())).toHaveLength(1);
 });
