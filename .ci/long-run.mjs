@@ -2,6 +2,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { chmodSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { COSTS, parseCosts, splitIntoShards, storeCost } from './costs.ts';
 import { allJobs, BUILD, GO_LIBRARIES, isBelow, isForRelease } from './jobs.mjs';
 import { UsageError } from './options.mjs';
 import { addRow, PROGRESS, passedJobs, readRows } from './progress.mjs';
@@ -41,7 +42,8 @@ export async function runLong(options, tally) {
   const deadlineMs = Date.now() + options.minutes * 60_000;
   const commit = git('rev-parse', 'HEAD').slice(0, 8);
   const all = allJobs(git('ls-tree', '-r', '--name-only', commit).split('\n'));
-  const jobs = chooseJobs(all, options);
+  const costs = parseCosts(git('show', `${commit}:${COSTS}`));
+  const jobs = splitIntoShards(chooseJobs(all, options), costs, options.shard.count)[options.shard.index];
   const jobsLeft = () => {
     const passed = passedJobs(readRows(), commit);
     return jobs.filter(({ name }) => !passed.has(name));
@@ -55,7 +57,11 @@ export async function runLong(options, tally) {
   if (!(await runner.install(options.mode === 'release' ? ['--release'] : []))) return;
   for (const job of [BUILD, GO_LIBRARIES]) if (!(await runner.run([job]))) return;
 
-  const onEnd = ({ name }, hasPassed) => addRow({ job: name, commit, result: hasPassed ? 'passed' : 'failed' });
+  const names = all.map(({ name }) => name);
+  const onEnd = ({ name }, hasPassed, cost) => {
+    addRow({ job: name, commit, result: hasPassed ? 'passed' : 'failed' });
+    if (hasPassed && cost !== undefined) storeCost(name, cost, names);
+  };
   await runner.run(
     waiting.toSorted((a, b) => isForRelease(a) - isForRelease(b)),
     { deadlineMs, onEnd },

@@ -1,10 +1,18 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { chmodSync, closeSync, existsSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, closeSync, existsSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Caps } from './caps.ts';
 
-/** @typedef {{ exitCode: number | null, output: string, cpuS?: number, report?: object }} Outcome */
+/**
+ * @typedef {object} Outcome
+ * @property {number | null} exitCode
+ * @property {string} output
+ * @property {object} report Vitest's.
+ * @property {import('./costs.ts').Cost | undefined} cost undefined if `perf` cannot measure the CPU time here.
+ * @property {string | undefined} excess the cap at which the job was killed, in words.
+ */
 
 /** A job that takes longer than this hangs. */
 const TIMEOUT = ['timeout', '--kill-after=10', '30m'];
@@ -20,15 +28,14 @@ const textOf = (path) => (existsSync(path) ? readFileSync(path, 'utf8') : undefi
 /**
  * @param {import('./jobs.mjs').Job} job
  * @param {string} cwd
- * @returns {Promise<Outcome>} without the CPU time if `perf` cannot measure it here.
+ * @returns {Promise<Outcome>}
  */
 export async function runJob({ command, isVitest }, cwd) {
-  const folder = mkdtempSync(join(tmpdir(), 'labs-ci-'));
+  // This is the job's temporary folder. Its name is short, because the path of a socket has at most 107 bytes.
+  const folder = mkdtempSync(join(tmpdir(), 'j'));
   const [log, counters, report] = ['log', 'counters', 'report.json'].map((name) => join(folder, name));
   // The job may run as another user.
-  chmodSync(folder, 0o711);
-  writeFileSync(report, '');
-  chmodSync(report, 0o666);
+  chmodSync(folder, 0o1777);
   const [program, ...args] = [
     ...TIMEOUT,
     // `perf` exits with 0 if a signal ends its command. The shell turns that signal into an exit code.
@@ -37,11 +44,12 @@ export async function runJob({ command, isVitest }, cwd) {
     ...(isVitest ? ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`] : []),
   ];
   const logFd = openSync(log, 'a');
-  const child = spawn(program, args, { cwd, stdio: ['ignore', logFd, logFd] });
+  const child = spawn(program, args, { cwd, env: { ...process.env, TMPDIR: folder }, stdio: ['ignore', logFd, logFd] });
+  using caps = new Caps(child.pid, folder);
   const cleanUp = () => {
     child.kill();
     closeSync(logFd);
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
   };
   process.once('exit', cleanUp);
   try {
@@ -50,7 +58,8 @@ export async function runJob({ command, isVitest }, cwd) {
     return {
       exitCode,
       output: textOf(log),
-      cpuS: cpuNs === undefined ? undefined : Math.ceil(cpuNs / 1e9),
+      cost: cpuNs === undefined ? undefined : { cpuS: Math.ceil(cpuNs / 1e9), ...caps.peak },
+      excess: caps.excess,
       report: JSON.parse(textOf(report) || '{}'),
     };
   } finally {

@@ -47,7 +47,7 @@ export class Runner {
    * Starts the jobs in their order, but none after the deadline.
    *
    * @param {Job[]} jobs
-   * @param {{ deadlineMs?: number, onEnd?: (job: Job, hasPassed: boolean) => void }} options
+   * @param {{ deadlineMs?: number, onEnd?: (job: Job, hasPassed: boolean, cost?: import('./costs.ts').Cost) => void }} options
    * @returns {Promise<boolean>} true if none has failed.
    */
   async run(jobs, { deadlineMs = Infinity, onEnd } = {}) {
@@ -57,12 +57,13 @@ export class Runner {
       while (waiting.length > 0 && Date.now() < deadlineMs) {
         const job = waiting.shift();
         const outcome = await runJob(job, this.#cwd);
+        const { cost } = outcome;
         const hasPassed = this.#tally.add(job, outcome);
         allPassed &&= hasPassed;
         // A job that was skipped has no result, and is still to be done.
         const isSkipped = hasPassed && outcome.exitCode !== 0;
-        if (!isSkipped) onEnd?.(job, hasPassed);
-        const time = outcome.cpuS === undefined ? '' : `  (${outcome.cpuS} s of CPU time)`;
+        if (!isSkipped) onEnd?.(job, hasPassed, cost);
+        const time = cost === undefined ? '' : `  (${cost.cpuS} s of CPU time, ${cost.memoryMb} MB)`;
         console.log(hasPassed ? `ok    ${job.name}${time}` : `FAIL  ${job.name}${time}\n${outcome.output}`);
       }
     };

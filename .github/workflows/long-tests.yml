@@ -1,4 +1,4 @@
-# All tests, every night: the hour's tests and the second group (tests/README.md).
+# All tests, every night: both groups, spread over six machines (tests/README.md).
 name: long tests
 on:
   schedule:
@@ -9,8 +9,12 @@ permissions:
 
 jobs:
   release:
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4, 5, 6]
     runs-on: ubuntu-latest
-    timeout-minutes: 360
+    timeout-minutes: 120
     container:
       # .ci/run needs root on Debian. Digests depend on the exact version of Go.
       image: golang:1.27.5-bookworm
@@ -27,4 +31,4 @@ jobs:
           if [ -e "$setting" ]; then echo 0 > "$setting"; fi
       - name: Trust the checkout, which belongs to the runner's user
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: .ci/run --release
+      - run: .ci/run --release --shard ${{ matrix.shard }}/${{ strategy.job-total }}

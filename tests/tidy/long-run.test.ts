@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { splitIntoShards } from '../../.ci/costs.ts';
 import { passedJobs } from '../../.ci/progress.mjs';
 
 const PASSED = {};
@@ -16,4 +17,14 @@ test.each([
 ])('if %s, a job runs: %s', (_, expected, results) => {
   const rows = results.map((row) => ({ job: 'a', commit: 'tested', result: 'passed', ...row }));
   expect(!passedJobs(rows, 'tested').has('a')).toBe(expected);
+});
+
+test.each([
+  [1, ['slow new b c quick']],
+  [2, ['slow quick', 'new b c']],
+  [6, ['slow', 'new', 'b', 'c', 'quick', '']],
+])('%i shards have each job once, the slowest first, and take about equally long', (count, expected) => {
+  const costs = new Map(Object.entries({ quick: 1, b: 20, slow: 60, c: 15 }).map(([name, cpuS]) => [name, { cpuS }]));
+  const jobs = [...costs.keys(), 'new'].map((name) => ({ name }));
+  expect(splitIntoShards(jobs, costs, count).map((shard) => shard.map(({ name }) => name).join(' '))).toEqual(expected);
 });

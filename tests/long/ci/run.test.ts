@@ -3,6 +3,8 @@ import { once } from 'node:events';
 import { appendFileSync, chmodSync, cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { Caps } from '../../../.ci/caps.ts';
+import { COSTS, parseCosts } from '../../../.ci/costs.ts';
 import { PROGRESS } from '../../../.ci/progress.mjs';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { folderWith } from '../../cli/labs.ts';
@@ -23,7 +25,7 @@ function project() {
   const vitest = `node "${packagePath('node_modules', 'vitest', 'vitest.mjs')}" run --globals`;
   const scripts = { build: 'true', check: 'true', test: `${vitest} quick`, 'test:long': vitest };
   const cwd = folderWith({
-    'package.json': JSON.stringify({ version: '1.0.0', scripts }),
+    'package.json': JSON.stringify({ version: '1.0.0', type: 'module', scripts }),
     'package-lock.json': JSON.stringify({ lockfileVersion: 3, packages: { '': {} } }),
     '.gitignore': PROGRESS,
     'README.md': 'npm ci && node first.js   # try it\nnpm ci && npm test   # test it\n',
@@ -36,6 +38,7 @@ function project() {
   });
   chmodSync(join(cwd, 'tests/platforms/wine'), 0o755);
   cpSync(packagePath('.ci'), join(cwd, '.ci'), { recursive: true });
+  cpSync(packagePath('bench', 'process-tree.mjs'), join(cwd, 'bench', 'process-tree.mjs'));
   for (const name of ['install', 'compile-go-libraries']) writeFileSync(join(cwd, '.ci', name), '#!/bin/sh\n');
   writeFileSync(join(cwd, '.ci', 'gate.txt'), 'tests/long/cli/a.test.ts\n');
   rmSync(join(cwd, PROGRESS), { force: true });
@@ -119,7 +122,34 @@ test('a pass of --all counts for a release of the same commit', () => {
   expect(run('--release', 'tests/long')).toMatchObject({ status: 0, files: ['c'] });
 });
 
+test('the shards of a long run have each file once, and store what it has cost', () => {
+  const { cwd, run } = project();
+  const shards = ['1/2', '2/2'].map((shard) => run('--release', '--shard', shard, 'tests/long'));
+  expect(shards.map(({ files }) => files)).toEqual([['a', 'c'], ['b']]);
+  expect(shards[1].stdout).toMatch(/The slowest jobs.*\n(.*\n)*? +\d+ s +tests\/long\/cli\/b\.test\.ts\n/);
+  const costs = parseCosts(readFileSync(join(cwd, COSTS), 'utf8'));
+  expect([...costs.values()].map(({ cpuS }) => cpuS > 0)).toEqual([true, true, true]);
+});
+
+test.for([
+  ['memory', 'globalThis.kept = Buffer.alloc(200e6, 1)'],
+  [
+    'temporary files',
+    "fs.writeFileSync('large', crypto.getRandomValues(Buffer.alloc(6e4)).toString('hex').repeat(40))",
+  ],
+])('a job is killed if its child has too much of %s', async ([what, fill]) => {
+  const cwd = folderWith({});
+  const job = spawn('sh', ['-c', '"$@"; exit', 'sh', process.execPath, '-e', `${fill}; setInterval(Object, 1e6)`], {
+    cwd,
+  });
+  using caps = new Caps(job.pid, cwd, { memoryMb: 150, diskMb: 2 });
+  await once(job, 'close');
+  expect(caps.excess).toContain(`MB of ${what};`);
+});
+
 test.each([
+  ['--shard 1/2', 'needs --all'],
+  ['--all --shard 3/2', "but got '3/2'"],
   ['--minutes 5', 'needs --all'],
   ['--all --minutes soon', "but got 'soon'"],
   ['--all tests/long/none', "no committed tests in 'tests/long/none'"],
