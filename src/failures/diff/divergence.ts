@@ -3,6 +3,7 @@ import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-recor
 import { describeStep, labelOf, nameOf, shorten, showCommand } from '../record/describe-step.ts';
 import { formatSends, speaksMaelstrom } from '../record/maelstrom-steps.ts';
 import { stateAt } from '../record/saved-state.ts';
+import { shortenBoth } from '../record/shorten.ts';
 
 /** The first event in which two runs differ. */
 export interface Divergence {
@@ -229,14 +230,16 @@ function differenceOf(values: readonly Json[], others: readonly Json[]): string 
     new Map<string, Json>(typeof value === 'object' && !Array.isArray(value) ? Object.entries(value ?? {}) : []);
   const theirs = fieldsOf(other);
   const fields = [...fieldsOf(own)].filter(([name, value]) => !isEqual(value, theirs.get(name)));
-  if (fields.length === 0) return shorten(own, 60);
-  const show = (value: Json) =>
-    Array.isArray(value) && value.length > 1
+  if (fields.length === 0) return shortenBoth(own, other, 60)[0];
+  const show = (value: Json, counterpart: Json) => {
+    const isAsLong = Array.isArray(value) && Array.isArray(counterpart) && value.length === counterpart.length;
+    return Array.isArray(value) && value.length > 1 && !isAsLong
       ? `${value.length} entries, the last ${shorten(value.at(-1))}`
-      : shorten(value);
+      : shortenBoth(value, counterpart)[0];
+  };
   return fields
     .slice(0, FIELDS_MAX)
-    .map(([name, value]) => `${name}: ${show(value)}`)
+    .map(([name, value]) => `${name}: ${show(value, theirs.get(name) ?? null)}`)
     .join(', ');
 }
 

@@ -1,10 +1,17 @@
 import { cutMiddle } from '../../base/cut-middle.ts';
+import { shortenPair } from '../../base/shorten-pair.ts';
 import { isLargeNumber } from '../../testkit/lab-test/observed-run/read-json.ts';
 import type { Json } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 
 /** JSON for one line. What is long loses its middle, because appended values differ at their end. */
 export function shorten(value: Json, mostChars = 32, innerChars: number = INNER_CHARS_MAX): string {
   return cutMiddle(show(value, 0, innerChars), mostChars);
+}
+
+/** The same for two values side by side. Both keep the part in which they differ. */
+export function shortenBoth(one: Json, other: Json, mostChars = 32): [string, string] {
+  const whole = (value: Json) => show(value, 0, Number.POSITIVE_INFINITY);
+  return shortenPair(whole(one), whole(other), mostChars);
 }
 
 /** Values are shown to this depth. */

@@ -1,7 +1,7 @@
 import { STATE_TOPIC } from '../../sdk/programs/lab-node.ts';
 import { type Json, oncePerRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
-import { shorten } from './shorten.ts';
+import { shorten, shortenBoth } from './shorten.ts';
 
 /** A part of a state with another value. Undefined stands for no such part. */
 export interface StateDifference {
@@ -40,7 +40,7 @@ export function describeStateChange(differences: readonly StateDifference[]): st
     const isLong = typeof before === 'string' && before.length > KEPT_CHARS;
     if (isLong && typeof after === 'string' && after.startsWith(before))
       return `${name} += ${show(after.slice(before.length))}`;
-    return `${name} ${show(before)} → ${show(after)}`;
+    return `${name} ${shortenBoth(before, after, VALUE_CHARS).join(' → ')}`;
   });
   const more = differences.length - told.length;
   return [...told, ...(more > 0 ? [`${more} more`] : [])].join(', ');

@@ -1,6 +1,6 @@
-import { quotedAroundDifference } from '../../base/around-difference.ts';
 import { cutMiddle } from '../../base/cut-middle.ts';
 import { remembered as remember } from '../../base/remembered.ts';
+import { shortenPair } from '../../base/shorten-pair.ts';
 import { showPath, showValue, type Value } from '../../harness/nodes/variables/value.ts';
 import { readJson } from '../../testkit/lab-test/observed-run/read-json.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
@@ -19,6 +19,7 @@ import { groupLabel } from './shard-groups.ts';
 
 const END_CHARS = 10;
 const STRING_CHARS = 21;
+const PAIR_CHARS = 25;
 const ID_CHARS = 13;
 const VALUE_CHARS = 34;
 const MESSAGE_CHARS = 64;
@@ -134,7 +135,8 @@ export function shortPath(path: Path, all: readonly Path[]): string {
 /** Two values in few characters. Of a long string, the record has only both ends and the length. */
 export function showEnds(old: Value | undefined, value: Value | undefined): string[] {
   const [before, after] = [old, value].map(wholeString);
-  if (before !== undefined && after !== undefined) return quotedAroundDifference(before, after, STRING_CHARS);
+  if (before !== undefined && after !== undefined)
+    return shortenPair(JSON.stringify(before), JSON.stringify(after), PAIR_CHARS);
   const show = (each: Value | undefined): string => {
     if (typeof each !== 'string') return each === undefined ? 'none' : showValue(withEnds(each), VALUE_CHARS);
     const [text = ''] = stringsIn(each);

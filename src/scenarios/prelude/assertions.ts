@@ -1,4 +1,5 @@
 import type { AssertionError } from 'node:assert';
+import { shortenPair } from '../../base/shorten-pair.ts';
 import { library } from '../../harness/realm/console.ts';
 import { Mistake, ONE_LINE } from '../mistake.ts';
 import type { Complaint } from '../protocol.ts';
@@ -6,6 +7,9 @@ import type { Complaint } from '../protocol.ts';
 const BY_IDENTITY = ['strictEqual', '=='];
 const BY_CONTENT = ['deepStrictEqual', 'deepEqual'];
 const IN_ANY_ORDER = { ...ONE_LINE, sorted: true };
+/** With the usual limits, two long lists would both end before they differ. */
+const UNCUT = { ...ONE_LINE, depth: 12, maxArrayLength: null, maxStringLength: null };
+const VALUE_CHARS_MAX = 240;
 
 export function isAssertion(error: unknown): error is AssertionError {
   return error instanceof Error && 'code' in error && error.code === 'ERR_ASSERTION';
@@ -16,10 +20,12 @@ export function assertionDetails(error: AssertionError): Omit<Complaint, 'hint' 
   const { generatedMessage, message, operator, expected, actual } = error;
   const hasValues = operator !== 'fail';
   const negation = /^(not|doesNot|!)/.test(operator) ? 'not ' : '';
+  const whole = (value: unknown) => (value instanceof Promise ? showValue(value) : library().inspect(value, UNCUT));
+  const [wanted, got] = shortenPair(whole(expected), whole(actual), VALUE_CHARS_MAX);
   return {
     message: generatedMessage ? '' : (message.split('\n')[0] ?? ''),
-    expected: hasValues ? negation + showValue(expected) : '',
-    actual: hasValues ? showValue(actual) : '',
+    expected: hasValues ? negation + wanted : '',
+    actual: hasValues ? got : '',
   };
 }
 

@@ -1,4 +1,4 @@
-import { quotedAroundDifference } from '../../base/around-difference.ts';
+import { shortenPair } from '../../base/shorten-pair.ts';
 import { showNumber } from '../../base/show-number.ts';
 import { type Valued, wordsIn } from '../../base/wording-table.ts';
 import type { Activity, WaitingCall } from '../../harness/activity.ts';
@@ -39,7 +39,7 @@ export type NearMiss = { value: string; written: string; same: number };
 type Warnings = { messages: readonly string[]; hint: string; stack: string };
 
 function describeNearMiss({ value, written, same }: NearMiss): string {
-  const [wanted, got] = quotedAroundDifference(written, value, SHOWN_VALUE_CHARS);
+  const [wanted, got] = shortenPair(JSON.stringify(written), JSON.stringify(value), SHOWN_VALUE_CHARS + '"……"'.length);
   return `the value ${got} (${showNumber(value.length)} characters) differs at offset ${showNumber(same)} from ${wanted} (${showNumber(written.length)} characters), which was written`;
 }
 

@@ -25,7 +25,7 @@ test('a long comparison shows its first difference, also if the tester’s messa
   reports.hear(moment, ['log', `wanted:\n${appends(0, 2_000)}\n, got\n${appends(0, 901)}${appends(900, 2_000)}\n`]);
   reports.hear(moment, ['fail', 'TestAppend']);
   expect(headlineOf(reports.report.failure?.message ?? '')).toMatchInlineSnapshot(
-    `"wanted: … 898 yx 899 yx 900 yx 901 yx 902 yx 903 yx 904 y… , got … 898 yx 899 yx 900 yx 900 yx 901 yx 902 yx 903 y…"`,
+    `"wanted: …99 yx 900 yx 901 yx 902 yx 903 yx 904 yx 905 y… , got …99 yx 900 yx 900 yx 901 yx 902 yx 903 yx 904 y…"`,
   );
 });
 

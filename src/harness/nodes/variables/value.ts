@@ -1,6 +1,8 @@
+import { shortenPair } from '../../../base/shorten-pair.ts';
+
 /**
  * A value of the student's program, in any language. A number, a string or anything else without parts is its text in that
- * language: `3`, `"x"`, `nil`. This file imports nothing, because the script of a page uses it, too.
+ * language: `3`, `"x"`, `nil`. The script of a page uses this file, too.
  */
 export type Value = string | Compound;
 
@@ -35,10 +37,13 @@ export function quoted(length: number, slice: (from: number, to: number) => stri
   return `${JSON.stringify(`${slice(0, half)}…${slice(length - half, length)}`)} (length ${length})`;
 }
 
+/** A shorter piece of a value would say nothing. */
+const LEAST_CHARS = 16;
+
 /** A value on one line of about so many characters. A long list shows its end. */
 export function showValue(value: Value, chars: number = 60): string {
   if (typeof value === 'string') {
-    const half = Math.max(8, Math.floor(chars / 2));
+    const half = Math.floor(Math.max(LEAST_CHARS, chars) / 2);
     return value.length > 2 * half + 1 ? `${value.slice(0, half)}…${value.slice(-half)}` : value;
   }
   const { kind, keys, items, unread = 0 } = value;
@@ -61,11 +66,7 @@ export function showChange(before: Value | undefined, after: Value | undefined, 
   if (before === undefined || after === undefined || texts[0] !== texts[1]) return texts;
   if (typeof before !== 'string' && typeof after !== 'string') return differingParts(before, after, chars) ?? texts;
   if (typeof before !== 'string' || typeof after !== 'string' || before === after) return texts;
-  let same = 0;
-  while (before[same] === after[same]) same++;
-  const from = Math.max(0, same - Math.floor(chars / 4));
-  const to = same + Math.ceil(chars / 4);
-  return [before, after].map((text) => `…${text.slice(from, to)}${to < text.length ? '…' : ''}`);
+  return shortenPair(before, after, Math.max(LEAST_CHARS, chars));
 }
 
 function differingParts(before: Compound, after: Compound, chars: number): string[] | undefined {

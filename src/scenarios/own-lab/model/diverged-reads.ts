@@ -1,4 +1,5 @@
 import type { FailureDetails } from '../../../testkit/lab-test/failure.ts';
+import { differenceOfLong } from '../../../testkit/lab-test/observations/calls.ts';
 import { cut } from '../../../testkit/lab-test/observations/queries.ts';
 import { parseExactly } from '../../exact-json.ts';
 import { answerOf, named, SHOWN_MAX } from './expect-model.ts';
@@ -32,6 +33,7 @@ export function divergedReads(reads: readonly Call[], earlier: readonly Call[]):
     other: { ...named(long.read), result: cut(long.output) },
     earlier: (found ? [found.write] : onKey.slice(-SHOWN_MAX)).map(named),
     ...(found && { miscount: found.miscount }),
+    ...differenceOfLong([long.output], short.output),
     evidence: [answerOf(short.read)],
   };
 }

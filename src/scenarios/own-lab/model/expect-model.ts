@@ -1,7 +1,7 @@
 import { type Evidence, evidence, PropertyViolated, type Sighting } from '../../../testkit/lab-test/failure.ts';
 import { Inconclusive } from '../../../testkit/lab-test/inconclusive.ts';
 import { anomalyIn } from '../../../testkit/lab-test/observations/anomalies.ts';
-import type { NamedCall } from '../../../testkit/lab-test/observations/calls.ts';
+import { differenceOfLong, type NamedCall } from '../../../testkit/lab-test/observations/calls.ts';
 import { cut } from '../../../testkit/lab-test/observations/queries.ts';
 import type { DeclaredLab } from '../../../testkit/lab-test/user-scenario.ts';
 import { ruleOf } from '../record.ts';
@@ -42,6 +42,7 @@ export function expectModel(
     result: cut(output),
     allowed: isComplete && allowed.length <= SHOWN_MAX ? shown : [...shown, '…'],
     ...(miscount && { miscount }),
+    ...differenceOfLong(allowed, output),
     evidence: [answerOf(wrong)],
   });
 }

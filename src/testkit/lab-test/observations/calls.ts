@@ -1,5 +1,6 @@
 // What a call of the submission's methods has returned, or that it has not.
 
+import { shortenPair } from '../../../base/shorten-pair.ts';
 import { isWhole } from '../is-whole.ts';
 import type { RecordedRun } from '../observed-run/recorded-run.ts';
 import { kind, type NodeName, seconds } from './kind.ts';
@@ -150,7 +151,17 @@ export type SuspectResult = ReturnedCall & {
   atMs: number;
   earlier: readonly (NamedCall & { atMs: number })[];
   miscount?: Miscount;
+  /** Present if the result was cut before it differs from another one: both around that place, the other one first. */
+  difference?: readonly [string, string];
 };
+
+const DIFFERENCE_CHARS = 80;
+
+/** Both arguments are whole JSON texts. */
+export function differenceOfLong(others: readonly string[], result: string): Pick<SuspectResult, 'difference'> {
+  const alike = others.find((other) => other !== result && cut(other) === cut(result));
+  return alike === undefined ? {} : { difference: shortenPair(alike, result, DIFFERENCE_CHARS) };
+}
 
 const WRONG_RESULT = kind<ReturnedCall & { allowed: readonly string[] }>({
   words: (seen) => ({
@@ -190,6 +201,11 @@ export const CALLS = {
   'illegal-result': kind<SuspectResult & { allowed: readonly string[] }>({
     words: (seen) => ({
       ...WRONG_RESULT.words(seen),
+      ...(seen.difference && {
+        expected:
+          seen.allowed.length === 1 ? seen.difference[0] : `one of several results, such as ${seen.difference[0]}`,
+        actual: showReturn({ ...seen, result: seen.difference[1] }),
+      }),
       ...(seen.miscount && { message: `${aCall(seen.method)} returned ${showMiscount(seen.miscount)}` }),
       ...(seen.allowed.length === 0 && {
         message: `${aCall(seen.method)} returned although it had to wait`,

@@ -20,8 +20,8 @@ export const SPECIFICATIONS = {
       message: `${seen.node} and ${other.node} still read different values after the faults have ended`,
       expected: 'the same result for every clerk',
       actual: [
-        showReturn(seen),
-        showReturn(other),
+        showReturn({ ...seen, result: seen.difference?.[1] ?? seen.result }),
+        showReturn({ ...other, result: seen.difference?.[0] ?? other.result }),
         ...(seen.miscount?.times === 0 ? [`the first result lacks ${seen.miscount.item}`] : []),
       ].join('\n'),
     }),

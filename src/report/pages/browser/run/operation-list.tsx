@@ -1,4 +1,4 @@
-import { quotedAroundDifference } from '../../../../base/around-difference.ts';
+import { shortenPair } from '../../../../base/shorten-pair.ts';
 import { nameOf, shorten, showValue } from '../../../../failures/record/describe-step.ts';
 import type { Operation } from '../../../../failures/record/operations.ts';
 import { keyOf } from '../../../../failures/record/writes.ts';
@@ -133,7 +133,7 @@ function describe(run: RecordedRun, { method, args, value, end }: Operation, cou
   const result = run.value(value);
   const other = counterpart && run.value(counterpart.value);
   if (typeof result === 'string' && typeof other === 'string')
-    return `${call} → ${quotedAroundDifference(result, other, RESULT_CHARS)[0]}`;
+    return `${call} → ${shortenPair(JSON.stringify(result), JSON.stringify(other), RESULT_CHARS)[0]}`;
   return result === null ? call : `${call} → ${shorten(result, RESULT_CHARS)}`;
 }
 
