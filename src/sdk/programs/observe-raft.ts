@@ -20,6 +20,7 @@ export function observeRaft(makeRaft: MakeRaft): MakeRaft {
     if (runtime === undefined) return makeRaft(env);
     const raft = makeRaft(observeApply(env, runtime));
     observeSnapshots(raft, runtime);
+    observeStarts(raft, runtime);
     return raft;
   };
 }
@@ -47,5 +48,15 @@ function observeSnapshots(raft: Raft, runtime: NodeRuntime<unknown>): void {
   Reflect.set(raft, 'snapshot', (index: number, data: string) => {
     runtime.observe('snapshot', { index, length: data.length } satisfies SnapshotSighting);
     snapshot.call(raft, index, data);
+  });
+}
+
+function observeStarts(raft: Raft, { noteStart }: NodeRuntime<unknown>): void {
+  if (noteStart === undefined || typeof raft.start !== 'function') return;
+  const { start } = raft;
+  Reflect.set(raft, 'start', (...args: Parameters<Raft['start']>) => {
+    const result = start.apply(raft, args);
+    noteStart(args[0], result);
+    return result;
   });
 }

@@ -109,7 +109,8 @@ function readNote(letter: string, reader: FieldReader, sink: EffectSink): boolea
     case NOTE.race:
     case NOTE.place:
     case NOTE.code:
-      // These have readers of their own: placesOf, racesIn, readCodeNote.
+    case NOTE.start:
+      // These have readers of their own: placesOf, racesIn, readCodeNote, startsIn.
       reader.rest();
       return true;
     default:

@@ -1,3 +1,4 @@
+import { STARTS_MAX } from '../../../harness/nodes/variables/start-note.ts';
 import { withoutType } from '../../../testkit/lab-test/go-names.ts';
 import type { ClientCall, RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { TextTable } from '../../../testkit/lab-test/observed-run/text-table.ts';
@@ -72,6 +73,14 @@ export class NotedEffects {
     return (result) => {
       const value = this.texts.idOf(JSON.stringify(result));
       (this.steps.current(server).returns ??= []).push({ method: 'start', value, calledAt: step.event });
+    };
+  }
+
+  /** The call of a service is a part of its step. */
+  startOfService(server: Server, command: string): (result: { index: number; isLeader: boolean }) => void {
+    return ({ index, isLeader }) => {
+      const starts = (this.steps.current(server).starts ??= []);
+      if (starts.length < STARTS_MAX) starts.push({ command: this.texts.idOf(command), index, isLeader });
     };
   }
 

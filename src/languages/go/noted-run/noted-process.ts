@@ -205,13 +205,13 @@ export class NotedProcess {
         return { label, onReturn: ([reply]) => end(jsonOf(reply)) };
       }
       case 'start': {
-        // The call of a service is a part of its step.
-        const end = this.serverOf() ? undefined : effects.start(server, jsonOf(first));
+        const command = jsonOf(first);
+        const end = this.serverOf() ? effects.startOfService(server, command) : effects.start(server, command);
         const onReturn = (results: Values) => {
           const [index = 0, term = 0] = numbersOf(results);
           const isLeader = isLeaderIn(results);
           effects.steps.sample(server, { isAnswer: true, terms: isLeader ? [term] : [], isLeader });
-          end?.({ index, term, isLeader });
+          end({ index, term, isLeader });
         };
         return { label, onReturn };
       }

@@ -6,6 +6,7 @@ import type { Host, RunningLine } from '../../../harness/nodes/host.ts';
 import { OUT_OF_MEMORY } from '../../../harness/nodes/out-of-buffers.ts';
 import { type BootConfig, EVENT, killEvent, type NodeEvent, STANDALONE } from '../../../harness/nodes/protocol.ts';
 import { codeNote } from '../../../harness/nodes/variables/code-note.ts';
+import { startNote } from '../../../harness/nodes/variables/start-note.ts';
 import { readCodeMap } from '../release/layouts/code-map.ts';
 import { BusyLoops } from './busy-loops.ts';
 import { workingFolderOf } from './files/folder-section.ts';
@@ -276,7 +277,8 @@ export class GoHost implements Host {
     this.#latest.program = undefined;
     const ofProgram = this.#programs[nodeId]?.takeNotes() ?? OUT_OF_MEMORY;
     const notes = this.#counters.takeNote() + (this.#races?.takeNotes(nodeId) ?? '') + ofProgram;
-    return this.#watcher === undefined ? notes : notes + codeNote(this.#watcher.endStep(nodeId));
+    if (this.#watcher === undefined) return notes;
+    return notes + this.#watcher.takeStarts().map(startNote).join('') + codeNote(this.#watcher.endStep(nodeId));
   }
 
   restoreCounters(values: string): void {

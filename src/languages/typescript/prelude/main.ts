@@ -85,6 +85,7 @@ export function createRealm(global: typeof globalThis) {
       },
       role: (term, isLeader) => outbox.role(term, isLeader),
       observe: (topic, value) => outbox.observe(topic, stringify(value) ?? 'null'),
+      noteStart: config.look === 'steps' ? (command, result) => probes?.noteStart(command, result) : undefined,
       request(operation, args) {
         const requestId = nextId++;
         outbox.request(requestId, operation, stringify(args));

@@ -96,6 +96,11 @@ export class Outbox implements Omit<Effects<void>, 'persist'> {
     if (kept !== undefined) this.#notes += `${NOTE.log}${this.#text.length}\t${level}\t${stringify(kept)}\n`;
   }
 
+  /** @param start the JSON of a `Start`. */
+  start(start: string): void {
+    this.#notes += `${NOTE.start}0\t${start}\n`;
+  }
+
   error(description: string): void {
     this.#notes += `${NOTE.error}${this.#text.length}\t${description}\n`;
   }

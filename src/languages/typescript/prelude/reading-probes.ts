@@ -5,11 +5,14 @@ import {
   READING_LEVEL,
   READINGS_MAX,
 } from '../../../harness/nodes/variables/reading.ts';
+import type { Start } from '../../../harness/nodes/variables/start-note.ts';
 import { quoted, showValue, UNREAD, type Value } from '../../../harness/nodes/variables/value.ts';
 import { JsonProbes } from './json-probes.ts';
 import type { Outbox } from './outbox.ts';
 import { Probes } from './probes.ts';
 import { PromiseProbes } from './promise-probes.ts';
+
+const { stringify } = JSON;
 
 const DEPTH_MAX = 5;
 const VALUES_MAX = 2_000;
@@ -40,6 +43,20 @@ export class ReadingProbes extends Probes {
       this.#log(probe, READING.error, showValue(this.#valueOf(error, 0), READING_CHARS));
     } finally {
       this.isSampling = false;
+    }
+  }
+
+  /** Notes a service's call of `start`. A command that has no JSON is left out, and so is a result of another form. */
+  noteStart(command: unknown, result: unknown): void {
+    const wasSampling = this.isSampling;
+    this.isSampling = true;
+    try {
+      const { index, isLeader } = result as Start;
+      this.#outbox.start(stringify({ command: stringify(command) ?? 'null', index: isLeader ? index : 0, isLeader }));
+    } catch {
+      // The run must go on as it does without notes.
+    } finally {
+      this.isSampling = wasSampling;
     }
   }
 

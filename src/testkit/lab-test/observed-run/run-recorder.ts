@@ -6,6 +6,7 @@ import { type EffectSink, placesOf, readEffects } from '../../../harness/nodes/e
 import { EVENT, type NodeEvent, ProtocolViolation, STANDALONE } from '../../../harness/nodes/protocol.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import { READING_CHARS, READING_LEVEL, READINGS_MAX } from '../../../harness/nodes/variables/reading.ts';
+import { startsIn } from '../../../harness/nodes/variables/start-note.ts';
 import type { Observer } from '../../../harness/observer.ts';
 import { REPORTED } from '../../../harness/storage/file-operation.ts';
 import type { TraceEntry } from '../../../harness/trace/trace.ts';
@@ -260,6 +261,8 @@ export class RunRecorder implements Observer {
     if (requests.length > 0) {
       step.requests = requests.map(({ operation, args }) => ({ operation, args: this.#texts.idOf(args) }));
     }
+    for (const { command, index, isLeader } of startsIn(notes))
+      (step.starts ??= []).push({ command: this.#texts.idOf(command), index, isLeader });
     const places = this.#placesIn(effects, notes);
     if (places.length > 0) step.places = places;
     this.#steps.push(Object.assign(step, this.#code.add(event, notes, step.node)));

@@ -1,6 +1,6 @@
-import { type GoType, GoTypes, KIND } from '../../release/layouts/go-types.ts';
-import { wholeAt } from '../../release/layouts/go-values.ts';
+import { GoTypes } from '../../release/layouts/go-types.ts';
 import type { GoInstance } from '../go-instance.ts';
+import { MemoryValue, stringAt } from '../memory-value.ts';
 import type { NotedModule, NotedValue, ProcessNotes } from '../process-notes.ts';
 import type { GoProcess } from './go-process.ts';
 
@@ -8,8 +8,6 @@ import type { GoProcess } from './go-process.ts';
 const NOTE = { values: 16, count: 24 } as const;
 const VALUES_MAX = 16;
 const ANY_BYTES = 16;
-/** Half of V8's limit for a string, beyond which Node throws an error that is no RangeError. */
-const TEXT_BYTES_MAX = 2 ** 28;
 /** The offset of the innermost panic in the record of a goroutine, which Go's linker knows, too. */
 const PANIC_AT = 32;
 /** The offset of `g.m`. An `m` begins with its own goroutine `g0`, and has `curg` within this many bytes. */
@@ -19,72 +17,6 @@ const THREAD_BYTES = 512;
 const GOROUTINE_BYTES = 1_024;
 /** The number of labels, with room for the profiler's empty set behind the last. */
 export const LABELS_MAX = 8_000;
-
-/**
- * A value in the memory of a program. One on a stack can be read only during its note.
- *
- * @throws RangeError from each method for an address outside of the memory.
- */
-class MemoryValue implements NotedValue {
-  readonly type: GoType;
-  readonly at: number;
-  readonly #notes: GoNotes;
-
-  constructor(notes: GoNotes, type: GoType, at: number) {
-    this.#notes = notes;
-    this.type = type;
-    this.at = at;
-  }
-
-  get address(): number {
-    return this.#notes.types.word(this.at);
-  }
-
-  get target(): NotedValue | undefined {
-    const { types } = this.#notes;
-    const { kind } = this.type;
-    if (kind !== KIND.pointer && kind !== KIND.interface) return this;
-    if (this.address === 0) return undefined;
-    const [type, at] =
-      kind === KIND.pointer
-        ? [types.part(this.type), this.address]
-        : types.content(this.at, types.count(this.type) > 0)!;
-    return new MemoryValue(this.#notes, type, at).target;
-  }
-
-  get isInteger(): boolean {
-    return this.type.kind > KIND.bool && this.type.kind <= KIND.uintptr;
-  }
-
-  get scalar(): string | undefined {
-    const isWhole = this.isInteger || this.type.kind === KIND.bool;
-    return isWhole ? wholeAt(this.#notes.instance, this.type, this.at) : undefined;
-  }
-
-  get bytes(): string | undefined {
-    const { kind } = this.type;
-    const isText =
-      kind === KIND.string || (kind === KIND.slice && this.#notes.types.part(this.type).kind === KIND.uint8);
-    return isText ? this.#notes.textAt(this.at) : undefined;
-  }
-
-  get fields(): [name: string, value: NotedValue][] {
-    if (this.type.kind !== KIND.struct) return [];
-    const fields = this.#notes.types.fields(this.type);
-    return fields.map(({ name, type, offset }) => [name, new MemoryValue(this.#notes, type, this.at + offset)]);
-  }
-
-  *items(): Generator<NotedValue> {
-    const { types } = this.#notes;
-    const { kind } = this.type;
-    if (kind !== KIND.slice && kind !== KIND.array) return;
-    const [first, count] =
-      kind === KIND.slice ? [this.address, types.word(this.at + 8)] : [this.at, types.count(this.type)];
-    const element = types.part(this.type);
-    for (let index = 0; index < count; index++)
-      yield new MemoryValue(this.#notes, element, first + index * element.size);
-  }
-}
 
 /** Reads the notes of a process, and labels its goroutines. */
 export class GoNotes implements ProcessNotes {
@@ -111,10 +43,7 @@ export class GoNotes implements ProcessNotes {
 
   /** The string at an address. A note begins with its kind. */
   textAt(at: number): string {
-    const start = this.types.word(at);
-    const length = this.types.word(at + 8);
-    if (length > TEXT_BYTES_MAX) throw new RangeError('a text is too long');
-    return this.instance.bytes.toString('latin1', start, start + length);
+    return stringAt(this, at);
   }
 
   /** The values of a note; undefined for nil. */

@@ -3,11 +3,13 @@ import { type Change, changesBetween, unlessNet } from '../../../../harness/node
 import type { CodeNote, Site } from '../../../../harness/nodes/variables/code-note.ts';
 import { ENTRIES_MAX, entryOf, LineLog, MARK, OUTCOME } from '../../../../harness/nodes/variables/line-log.ts';
 import { Rounds } from '../../../../harness/nodes/variables/rounds.ts';
+import type { Start } from '../../../../harness/nodes/variables/start-note.ts';
 import type { Compound } from '../../../../harness/nodes/variables/value.ts';
 import type { CodeMap } from '../../release/layouts/code-map.ts';
 import type { GoCompound } from '../../release/layouts/go-values.ts';
 import type { GoInstance } from '../go-instance.ts';
 import type { GoProgram } from '../go-program.ts';
+import { entrancesOfStart, GoStarts } from './go-starts.ts';
 import { GoVariables } from './go-variables.ts';
 import { LineBudget } from './line-budget.ts';
 
@@ -43,6 +45,9 @@ export class GoWatcher {
   readonly #nodes = new Map<number, WatchedNode>();
   /** The goroutine of each turn of the step. */
   readonly #goroutines: number[] = [];
+  #entrancesOfStart: ReadonlySet<number> | undefined;
+  /** The step's calls of `Start`. */
+  readonly #starts: Start[] = [];
   #goroutine = 0;
   #line = -1;
   /** A ring of the step's stores, with three numbers for each: address, size and line. */
@@ -73,12 +78,14 @@ export class GoWatcher {
   watch(nodeId: number, program: GoProgram): void {
     const { instance } = program;
     let sampler: number | undefined;
-    instance.listen('line', (_value, g, _sp, site) => {
+    const starts = new GoStarts(program, (this.#entrancesOfStart ??= entrancesOfStart(this.#map)), this.#starts);
+    instance.listen('line', (_value, g, sp, site) => {
       if (this.#budget.isExhausted) {
         for (const hook of ['line', 'store'] as const) instance.listen(hook, undefined);
         return;
       }
       if (this.isSampling) sampler ??= g;
+      if (this.#look === 'steps') starts.onLine(g, sp, site);
       if (g === sampler || this.#look === 'coverage') this.#log.reach(this.#lineOf[site] ?? -1);
       else if (this.#budget.spend()) {
         this.#readBetweenRounds(nodeId, this.#lineOf[site] ?? -1);
@@ -107,6 +114,10 @@ export class GoWatcher {
 
   forget(nodeId: number): void {
     this.#nodes.delete(nodeId);
+  }
+
+  takeStarts(): Start[] {
+    return this.#starts.splice(0);
   }
 
   /** @param mayLackLines true if the node may have run lines that nobody has followed. */
