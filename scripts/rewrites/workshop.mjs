@@ -1,8 +1,8 @@
 import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { LabsError } from '../../src/base/errors.ts';
-import { addCauses } from '../../src/failures/explain/add-causes.ts';
-import { Explainer } from '../../src/failures/explain/explainer.ts';
+import { addCauses } from '../../src/failures/root-cause/add-causes.ts';
+import { Explainer } from '../../src/failures/root-cause/explainer.ts';
 import { causesOf } from '../../src/report/causes.ts';
 import { makeDocument } from '../../src/report/document.ts';
 import { loadCode } from '../../src/round/load-code.ts';

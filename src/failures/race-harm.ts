@@ -5,6 +5,7 @@ import type { FinishedRun, PlannedRun, RunResult } from '../runner/verdict/run-r
 import { NO_DATA_RACE } from '../testkit/lab-test/data-races.ts';
 import { type Remark, remark } from '../testkit/lab-test/remarks.ts';
 import type { RunFailure } from '../testkit/lab-test/test-run.ts';
+import { raceIn } from '../testkit/lab-test/test-run.ts';
 import { withRemark } from '../testkit/lab-test/worded.ts';
 import { mapFailures } from './explain/record-for.ts';
 
@@ -26,7 +27,7 @@ export async function addHarm(results: readonly FinishedRun[], runner: TestRunne
   /** The first result with each race: the report shows that one. */
   const shownIn = new Map<string, number>();
   for (const [position, { plannedRun, run }] of results.entries()) {
-    for (const { race } of racesOf(run)) {
+    for (const race of racesOf(run).map(raceIn)) {
       if (race === undefined) continue;
       const { cause, swap } = race;
       if (!shownIn.has(cause)) shownIn.set(cause, position);
@@ -71,6 +72,6 @@ async function harmOf(plannedRun: PlannedRun, swap: Hold, runner: TestRunner): P
 }
 
 function telling(result: FinishedRun, cause: string, harm: Remark): FinishedRun {
-  const told = (each: RunFailure) => (each.race?.cause === cause ? withRemark(each, harm) : each);
+  const told = (each: RunFailure) => (raceIn(each)?.cause === cause ? withRemark(each, harm) : each);
   return { ...result, run: mapFailures(result.run, told) };
 }

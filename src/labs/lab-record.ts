@@ -1,5 +1,5 @@
 import type { Contract } from '../base/contract.ts';
-import type { Lemmas } from '../failures/obligations/lemmas.ts';
+import type { Lemmas } from '../failures/lemmas.ts';
 import type { Parts } from '../sdk/scenario.ts';
 import type { LabEntry } from '../testkit/lab-test/lab-entry.ts';
 import type { LabTest } from '../testkit/lab-test/lab-test.ts';

@@ -1,5 +1,4 @@
 import { LabsError } from '../base/errors.ts';
-import type { Explainer } from '../failures/explain/explainer.ts';
 import {
   boundsFor,
   courseRunOf,
@@ -9,6 +8,7 @@ import {
   replayOf,
 } from '../failures/explain/record-for.ts';
 import type { Replay } from '../failures/prints/replay.ts';
+import type { Explainer } from '../failures/root-cause/explainer.ts';
 import type { Cause } from '../report/causes.ts';
 import { TestRunner } from '../runner/execution/test-runner.ts';
 import type { FinishedRun } from '../runner/verdict/run-result.ts';

@@ -83,7 +83,7 @@ export class Builds {
     );
     const run = judgeUnbuilt(unbuiltRun(error.message, error), error);
     if (run.failure !== null && error.places.length > 0) {
-      const { buildCauseOf } = await import('../failures/explain/root-cause-of.ts');
+      const { buildCauseOf } = await import('../failures/root-cause/root-cause-of.ts');
       const { SourceFiles } = await import('../failures/own-code/source-files.ts');
       const files = new SourceFiles(codeFolderOf(this.#plan.workspace), this.snapshot.texts);
       run.failure = { ...run.failure, rootCause: buildCauseOf(error.places, files) };

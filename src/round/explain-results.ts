@@ -1,10 +1,10 @@
 import { uniqueBy } from '../base/group-by.ts';
 import { shownLine } from '../base/shown-text.ts';
-import { addCauses } from '../failures/explain/add-causes.ts';
-import type { Explainer } from '../failures/explain/explainer.ts';
-import { rootCauseOf } from '../failures/explain/root-cause-of.ts';
 import { SourceFiles } from '../failures/own-code/source-files.ts';
 import { addHarm } from '../failures/race-harm.ts';
+import { addCauses } from '../failures/root-cause/add-causes.ts';
+import type { Explainer } from '../failures/root-cause/explainer.ts';
+import { rootCauseOf } from '../failures/root-cause/root-cause-of.ts';
 import { isShrinkableShortRun, shrinkFind } from '../failures/shrink/shrink-find.ts';
 import { type Cause, causesOf } from '../report/causes.ts';
 import { makeDocument, type RunContext } from '../report/document.ts';

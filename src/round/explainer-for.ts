@@ -1,5 +1,5 @@
-import { Explainer } from '../failures/explain/explainer.ts';
-import type { KeptExplanations } from '../failures/explain/kept-explanations.ts';
+import { Explainer } from '../failures/root-cause/explainer.ts';
+import type { KeptExplanations } from '../failures/root-cause/kept-explanations.ts';
 import { storyTopic } from '../report/explanation/format-explanation.ts';
 import type { TestRunnerOptions } from '../runner/execution/test-runner.ts';
 

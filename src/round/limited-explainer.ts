@@ -1,7 +1,12 @@
-import { causeBounds, type ExplainedCause, Explainer, type ExplainerOptions } from '../failures/explain/explainer.ts';
-import { heldKeyOf } from '../failures/explain/kept-explanations.ts';
 import { type Depth, type Failed, type RunToExplain, recordFor } from '../failures/explain/record-for.ts';
 import type { Replay } from '../failures/prints/replay.ts';
+import {
+  causeBounds,
+  type ExplainedCause,
+  Explainer,
+  type ExplainerOptions,
+} from '../failures/root-cause/explainer.ts';
+import { heldKeyOf } from '../failures/root-cause/kept-explanations.ts';
 import { storeRecord } from '../runner/execution/record-file.ts';
 import type { TestRunner } from '../runner/execution/test-runner.ts';
 import type { Bounds } from '../runner/execution/work.ts';

@@ -3,9 +3,9 @@ import { readSync, writeSync } from 'node:fs';
 import { asJsonLine } from '../../base/json-line.ts';
 import { remembered } from '../../base/remembered.ts';
 import { explainRun, type FullExplanation } from '../../failures/explain/explain-run.ts';
-import { rootCauseOf } from '../../failures/explain/root-cause-of.ts';
 import { SourceFiles } from '../../failures/own-code/source-files.ts';
 import type { Replay } from '../../failures/prints/replay.ts';
+import { rootCauseOf } from '../../failures/root-cause/root-cause-of.ts';
 import { addedEntries } from '../../report/log/run-log.ts';
 import type { Analyses, AnalysisReply } from '../../round/analysis-process.ts';
 import { loadRecord } from '../../runner/execution/record-file.ts';
@@ -25,7 +25,9 @@ type Analyser<Kind extends keyof Analyses> = (
 const ANALYSERS: { [Kind in keyof Analyses]: Analyser<Kind> } = {
   async cause(request) {
     const full = await explained(request);
-    return full && { hint: full.hint, rootCause: rootCauseOf(request.failure, SourceFiles.of(request.sources), full) };
+    return (
+      full && { hint: full.hint.text, rootCause: rootCauseOf(request.failure, SourceFiles.of(request.sources), full) }
+    );
   },
 
   async ownCauses({ failures, sources }) {

@@ -1,8 +1,8 @@
 import { groupsOf } from '../../base/group-by.ts';
 import { showNumber, showTimes } from '../../base/show-number.ts';
 import type { RecordedNode, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
-import { isOfSpeed } from '../explain/record-for.ts';
 import { attemptsOf, groupName, requestsOf } from '../record/requests.ts';
+import { timeOf } from '../record/row.ts';
 import { senderOf } from '../slice/messages.ts';
 import { fieldsIn } from '../slice/state.ts';
 import type { Trace } from '../slice/trace.ts';
@@ -12,7 +12,6 @@ import { describeMismatch, mismatchOf } from '../trail/replicas.ts';
 import { savingOf } from '../trail/saving-of.ts';
 import type { Trail } from '../trail/trail.ts';
 import { hasHangingCall } from '../waits/call-waits.ts';
-import { timeOf } from '../waits/wait.ts';
 import { type Passage, type PassagesByRole, subjectOf, type Traced } from './passage.ts';
 import { hasDecisivePause } from './pause.ts';
 import { mentions, refusalOf, serviceLinesIn } from './service-lines.ts';
@@ -28,7 +27,8 @@ export function withStore(general: PassagesByRole, traced: Traced): PassagesByRo
   const { full, cause, stack, failure, sources } = traced;
   const { trace } = sources;
   const { trail, story } = full.store ?? {};
-  const restore = trail && trail.failure.kind !== 'performance' ? ofRestore(trace, trail) : [];
+  const restore =
+    trail && (trail.question.kind === 'wrong-value' || trail.question.kind === 'hang') ? ofRestore(trace, trail) : [];
   const { rule } = full.wrongStep ?? {};
   // The run does not show whether the saving or the restoring has lost something.
   if (rule === 'services.linearizability/restore-snapshot') {
@@ -46,7 +46,7 @@ export function withStore(general: PassagesByRole, traced: Traced): PassagesByRo
   if (cause.place !== undefined) return { ...general, restore };
   const ofHang = trail ? ofRefusal(traced, trail) : [];
   // The table has the words of the client's wait.
-  const told = full.store?.table && full.waits[0]?.call && full.stall[0]?.text;
+  const told = full.table && full.waits[0]?.call && full.stall[0]?.text;
   const waits = (general.wait ?? []).map((each) =>
     told && each.lead === told ? { ...each, lead: CLIENT_LEAD } : each,
   );
@@ -76,8 +76,8 @@ function ofWaits(traced: Traced, kind: RecordedNode['kind']): Passage[] {
 /** A course's test says only in words that it was too slow, so any failure without a wrong result or a hanging call may be that. */
 function mayBeSlow({ failure, full }: Traced): boolean {
   const { run } = full.explanation;
-  if (run.record.original === undefined) return isOfSpeed(failure);
-  return !hasHangingCall(run) && (full.failure?.kind === 'performance' || failure.kind === 'liveness');
+  if (run.record.original === undefined) return full.question?.isSlow === true;
+  return !hasHangingCall(run) && (full.question?.kind === 'complaint' || failure.kind === 'liveness');
 }
 
 /** A line is worth quoting if a client has spent this share of the run there. */

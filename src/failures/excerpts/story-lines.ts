@@ -1,5 +1,6 @@
+import type { Row } from '../record/row.ts';
 import { type Execution, endOf, type Trace } from '../slice/trace.ts';
-import type { Story, StoryRow } from '../story/story.ts';
+import type { Story } from '../story/story.ts';
 import { messageBefore } from './message-before.ts';
 import { type Passage, type PassagesByRole, subjectOf } from './passage.ts';
 
@@ -17,7 +18,7 @@ export function withStory(general: PassagesByRole, story: Story, trace: Trace): 
   return { finding: general.finding ?? [], row: row.length > 0 ? row : (general.step ?? []) };
 }
 
-function executionFor(trace: Trace, { event, site }: StoryRow): Execution | undefined {
+function executionFor(trace: Trace, { event, site }: Row): Execution | undefined {
   const step = trace.run.step(event);
   if (step === undefined) return undefined;
   if (site === undefined) return trace.executionsIn(step).findLast(({ stmt }) => stmt.condition !== undefined);

@@ -1,8 +1,10 @@
 import { groupsOf } from '../../base/group-by.ts';
 import { applyOrder } from '../../testkit/raft/contract.ts';
 import { deciderOf, lastWriteIn } from '../explain/place-of-step.ts';
-import { firstOf, type KeyEvent } from '../obligations/obligation.ts';
+import type { KeyEvent } from '../obligations/key-event.ts';
+import { firstOf } from '../obligations/obligation.ts';
 import type { Path } from '../own-code/variable.ts';
+import { sentenceOf } from '../record/row.ts';
 import { guardsOf } from '../slice/control-dependences.ts';
 import { isSameField, type Sources, valueGiven } from '../slice/sources.ts';
 import { GUESSES_MAX, type Suspect } from '../slice/suspect.ts';
@@ -43,7 +45,7 @@ export function ofKeyEvent(traced: Traced): Passage[] {
     subjectIn(traced, event, ({ stmt }) => stmt.func === home) ?? subjectIn(traced, event, isOfActor) ?? guess;
   const subject = seen ?? (home || keyEvent?.unassigned ? ranked : toldBy(sources.trace, ranked));
   if (subject?.execution === undefined) return [];
-  const lead = keyEvent?.text;
+  const lead = keyEvent && sentenceOf(run, keyEvent);
   const own: Passage = { lead, subjects: [subject], context: messageBefore(run, subject.execution), isGuess: !seen };
   const others: Passage[] =
     guess?.execution && !seen && actors.length > 0 && !isOfActor(guess.execution)
@@ -169,14 +171,16 @@ function behind(traced: Traced, execution: Execution): Passage[] {
   const near = suspectsThatRan(traced, full.suspects.slice(0, GUESSES_MAX)).filter((each) => isInTurn(each.execution));
   // A mistake has no place if its check has asked a predicate, because either of the two may be wrong.
   const checks = [execution, ...sameCallAs(trace, execution)];
-  const predicates = (full.stepPlace ? [] : checks).flatMap((each) => returnOfPredicate(trace, each) ?? []).slice(0, 1);
+  const predicates = (full.wrongStep?.execution ? [] : checks)
+    .flatMap((each) => returnOfPredicate(trace, each) ?? [])
+    .slice(0, 1);
   const helpers = [...predicates.map((each) => ({ ...subjectOf(each), execution: each })), ...near];
   return helpers.map((each) => ({ subjects: [each], isGuess: near.includes(each) }));
 }
 
 /** If messages reach a service out of order, the last delivery by another statement is the other side of the conflict. */
 function otherSide({ full, sources: { trace } }: Traced, wrong: Pick<KeyEvent, 'event'>): Passage[] {
-  const own = full.failure?.property === applyOrder.name ? deliveryIn(trace, wrong) : undefined;
+  const own = full.question?.property === applyOrder.name ? deliveryIn(trace, wrong) : undefined;
   const other = own && deliveryIn(trace, wrong, own.stmt);
   const lead = 'Before that, another line has sent to the service';
   // Go's sends are known by their channel. In TypeScript, any function may be called `apply`.

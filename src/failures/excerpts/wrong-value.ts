@@ -1,17 +1,17 @@
 import type { Path } from '../own-code/variable.ts';
 import { nameOf, showOperation } from '../record/describe-step.ts';
 import { groupName, type Request } from '../record/requests.ts';
+import { timeOf } from '../record/row.ts';
 import { replierOf, senderOf } from '../slice/messages.ts';
 import type { Execution, Trace } from '../slice/trace.ts';
 import { type Expr, exprsOf } from '../source/syntax.ts';
 import type { Carrier } from '../store/carrier.ts';
-import type { Write } from '../store/find-variables.ts';
 import type { GroupChange } from '../store/group-changes.ts';
 import type { KeyStory } from '../store/key-story.ts';
 import { copyOfFormerOwner, isInReply } from '../store/missing-value.ts';
 import { fieldOf } from '../store/shard-states.ts';
+import type { Write } from '../trail/find-variables.ts';
 import { framesOf } from '../waits/executed-lines.ts';
-import { timeOf } from '../waits/wait.ts';
 import { type Passage, subjectOf } from './passage.ts';
 import { mentions, refusalOf, serviceLinesIn, stepsFor, withGuards, withPredicate, writerOf } from './service-lines.ts';
 

@@ -1,8 +1,10 @@
 import { uniqueBy } from '../../base/group-by.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
-import type { ToldFailure } from '../obligations/obligation.ts';
+import { keyEventOf } from '../obligations/key-event.ts';
+import type { Question } from '../obligations/question.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { attemptsOf } from '../record/requests.ts';
+import { sentenceOf } from '../record/row.ts';
 import { inquiryInto, PROTOCOL } from './lab-lemmas.ts';
 
 /** A step that a rule would mark as the mistake. */
@@ -21,17 +23,19 @@ const OPERATIONS_MAX = 3;
  */
 export function accusationsIn(run: RecordedRun, code: ParsedCode): Accusation[] {
   const event = run.record.steps.at(-1)?.event ?? 0;
-  const failure: ToldFailure = { kind: 'safety', property: '', event, evidence: [] };
+  const question: Question = { kind: 'wrong-value', property: '', event, stack: '', evidence: [] };
   const ofOperations = attemptsOf(run)
-    .flatMap(({ node, end }) => (end === undefined ? [] : { event: end, node, role: 'consequence' as const, text: '' }))
+    .flatMap(({ node, end }) => (end === undefined ? [] : keyEventOf({ event: end, node, text: '' }, 'consequence')))
     .slice(-OPERATIONS_MAX)
-    .map((each) => ({ ...failure, evidence: [each] }));
+    .map((each) => ({ ...question, evidence: [each] }));
   const trials = [
-    ...PROTOCOL.tryAll({ run, code, failure }),
-    ...[failure, ...ofOperations].flatMap((each) => inquiryInto({ run, code, failure: each })?.tryAll() ?? []),
+    ...PROTOCOL.tryAll({ run, code, question }),
+    ...[question, ...ofOperations].flatMap((each) => inquiryInto({ run, code, question: each })?.tryAll() ?? []),
   ];
   return uniqueBy(
-    trials.flatMap(({ by, found = [] }) => found.flatMap(({ role, text }) => (role === 'mistake' ? { by, text } : []))),
+    trials.flatMap(({ by, found = [] }) =>
+      found.flatMap((each) => (each.role === 'mistake' ? { by, text: sentenceOf(run, each) } : [])),
+    ),
     ({ by }) => by,
   );
 }

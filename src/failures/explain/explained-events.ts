@@ -2,9 +2,10 @@ import { known } from '../../base/assert.ts';
 import { lastPosition } from '../../base/last-position.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedFault, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
-import type { KeyEvent, Touch } from '../obligations/obligation.ts';
+import type { KeyEvent } from '../obligations/key-event.ts';
 import { describeStep } from '../record/describe-step.ts';
 import { groupName } from '../record/requests.ts';
+import type { Row } from '../record/row.ts';
 import { causesOf } from './causes.ts';
 import { neededFaults } from './needed-faults.ts';
 import { summarise } from './summarise.ts';
@@ -19,7 +20,8 @@ export type Detail = (typeof DETAIL)[keyof typeof DETAIL];
 /** The steps to show besides the evidence: the requests of a method, or these events. */
 export type Filter = string | ReadonlySet<number>;
 
-export type Row = StepRow | FaultRow | FoldRow;
+/** A view of the whole run has these, in the order of time. */
+export type TimelineRow = StepRow | FaultRow | FoldRow;
 
 export interface StepRow {
   kind: 'step';
@@ -70,7 +72,7 @@ const TOUCHES_MAX = { besideMistake: 3, otherwise: 5 };
 export interface Followed {
   /** False in a lab whose nodes serve nobody. No leaders or clients' messages are then told between the key events. */
   hasClients: boolean;
-  touches: readonly Touch[];
+  touches: readonly Row[];
   /** The steps from which the wrong result has come, if no key event is marked. The most important is first. */
   origins: readonly number[];
 }
@@ -133,7 +135,7 @@ export class ExplainedEvents implements Diagnosis {
   }
 
   /** @param opened ids of the folds that are open. */
-  rows(detail: Detail = DETAIL.explanation, opened: ReadonlySet<string> = new Set(), filter?: Filter): Row[] {
+  rows(detail: Detail = DETAIL.explanation, opened: ReadonlySet<string> = new Set(), filter?: Filter): TimelineRow[] {
     return this.#rows([0, this.#items.length], detail, opened, filter);
   }
 
@@ -173,8 +175,13 @@ export class ExplainedEvents implements Diagnosis {
     return next;
   }
 
-  #rows([from, to]: readonly [number, number], detail: Detail, opened: ReadonlySet<string>, filter?: Filter): Row[] {
-    const rows: Row[] = [];
+  #rows(
+    [from, to]: readonly [number, number],
+    detail: Detail,
+    opened: ReadonlySet<string>,
+    filter?: Filter,
+  ): TimelineRow[] {
+    const rows: TimelineRow[] = [];
     let start = from;
     for (let place = from; place <= to; place++) {
       if (place < to && !this.#isShown(place, detail, filter)) continue;
@@ -199,7 +206,7 @@ export class ExplainedEvents implements Diagnosis {
     return keyEvent === undefined ? row : { ...row, keyEvent };
   }
 
-  #fold(span: readonly [number, number], detail: Detail, opened: ReadonlySet<string>): Row[] {
+  #fold(span: readonly [number, number], detail: Detail, opened: ReadonlySet<string>): TimelineRow[] {
     const id = span.join('-');
     if (opened.has(id)) {
       for (let next = detail + 1; next <= DETAIL.everything; next++) {

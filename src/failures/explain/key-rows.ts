@@ -1,16 +1,15 @@
 import { FILE_ACTIONS } from '../../testkit/lab-test/actions/jobs.ts';
-import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { describeStep } from '../record/describe-step.ts';
-import { faultLines } from '../record/fault-lines.ts';
-import type { Topic } from '../trail/history.ts';
+import { faultsText } from '../record/fault-lines.ts';
+import type { Row } from '../record/row.ts';
 import type { ExplainedEvents, FaultRow, StepRow } from './explained-events.ts';
 
 /** At most this many steps outline a run that has no key event, and this many of the student's own markers are told. */
 const ROWS_MAX = 12;
 
 type KeyRow = StepRow | FaultRow;
-type Clause = { text: string; topic?: Topic | undefined };
+type Clause = Pick<Row, 'text' | 'topic'>;
 
 /** The steps and faults of an explanation, and the last steps that the student has marked, in the order of time. */
 export function keyRows(explanation: ExplainedEvents): KeyRow[] {
@@ -35,24 +34,10 @@ export function wordsOf(explanation: ExplainedEvents, row: KeyRow): Clause & { w
 }
 
 function clauseOf({ run, keyEvents, followed }: ExplainedEvents, { keyEvent = -1, moment, step }: StepRow): Clause {
-  const { clause, action } = keyEvents[keyEvent] ?? {};
-  if (clause !== undefined)
-    return { text: clause, topic: action && FILE_ACTIONS.has(action.kind) ? 'file' : undefined };
+  const { text: told, action } = keyEvents[keyEvent] ?? {};
+  if (told !== undefined) return { text: told, topic: action && FILE_ACTIONS.has(action.kind) ? 'file' : undefined };
   const touch = followed?.touches.find(({ event }) => event === moment);
-  if (touch?.text !== undefined) return { text: touch.text, topic: touch.topic };
+  if (touch !== undefined) return touch;
   const { text, isApply } = describeStep(run, step);
   return { text, topic: isApply ? 'apply' : undefined };
-}
-
-const FAULTS_SHOWN = 3;
-const FAULT_CHARS = 160;
-
-export function faultsText(run: RecordedRun, faults: FaultRow['faults']): string {
-  const all = faultLines(faults, (id) => run.name(id));
-  const injected = faults.filter(({ isRepair }) => !isRepair);
-  // A new fault matters more than the end of an old one.
-  const isLong = all.length > FAULTS_SHOWN || all.map(({ text }) => text).join('').length > FAULT_CHARS;
-  const lines = isLong && injected.length > 0 ? faultLines(injected, (id) => run.name(id)) : all;
-  const shown = lines.slice(0, FAULTS_SHOWN).map(({ text }) => text);
-  return [...shown, ...(lines.length > FAULTS_SHOWN ? [`${lines.length - FAULTS_SHOWN} more`] : [])].join('; ');
 }

@@ -1,9 +1,11 @@
 import { known } from '../../base/assert.ts';
 import { LABS } from '../../labs/registry.ts';
+import { NO_DATA_RACE } from '../../testkit/lab-test/data-races.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
-import type { Inquiry, Lemmas, ProtocolLemmas, StoreLemmas } from '../obligations/lemmas.ts';
+import type { Lemmas, ProtocolLemmas } from '../lemmas.ts';
 import { type Facts, firstOf } from '../obligations/obligation.ts';
 import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
+import type { Inquiry, StoreLemmas } from '../trail/inquiry.ts';
 import { storeInquiry } from '../trail/store-inquiry.ts';
 import { trailOf } from '../trail/trail.ts';
 import type { Wait } from '../waits/wait.ts';
@@ -24,13 +26,13 @@ const STORE: StoreLemmas = {
 
 /** Finds the thing that failed; undefined for a failure of Raft itself, the crash of a server, and a run of Gossip Glomers. */
 export function inquiryInto(facts: Facts): Inquiry | undefined {
-  const { run, failure, code } = facts;
+  const { run, question, code } = facts;
   // An ignored value and a data race name their own lines.
-  if (failure.cause === 'ignored-value' || failure.evidence.some(({ place }) => place !== undefined)) return undefined;
+  if (question.cause === 'ignored-value' || question.property === NO_DATA_RACE) return undefined;
   if (speaksMaelstrom(run)) return undefined;
   const own = firstOf(ALL, ({ inquire }) => inquire?.(facts));
   if (own !== undefined) return own;
-  const trail = trailOf(run, failure, code);
+  const trail = trailOf(run, question, code);
   return trail && storeInquiry(trail, STORE);
 }
 

@@ -2,23 +2,22 @@ import { groupsOf } from '../../base/group-by.ts';
 import { showNumber } from '../../base/show-number.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { ClientCall, RecordedMessage, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
-import type { LastMoment } from '../../testkit/lab-test/root-cause.ts';
-import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import { msBetween } from '../obligations/obligation.ts';
+import type { Question } from '../obligations/question.ts';
 import { describeStep, nameOf, shorten } from '../record/describe-step.ts';
+import { faultsText } from '../record/fault-lines.ts';
+import type { Row } from '../record/row.ts';
+import { msAt, rowAt } from '../record/row.ts';
 import { SlicedRun } from '../slice/sliced-run.ts';
 import type { Line } from '../slice/suspect.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
-import type { History, HistoryRow } from '../trail/history.ts';
+import type { History } from '../trail/history.ts';
 import { raftVariables } from '../trail/raft-variables.ts';
 import { showRequest } from '../waits/exchange.ts';
 import { ofAnswer } from '../waits/executed-lines.ts';
 import { type LinesIn, PATIENCE_MS, type Wait } from '../waits/wait.ts';
-import type { Explanation } from './explanation.ts';
-import { faultsText } from './key-rows.ts';
+import type { ExplainedEvents } from './explained-events.ts';
 
-/** `write` is the row of the history that the moment tells. */
-export type Moment = LastMoment<Line> & { write?: HistoryRow };
 type Found = { waits: readonly Wait[]; history: History | undefined; linesIn: LinesIn };
 
 /** Enough for a server's crash, its restart and its return to the network. */
@@ -28,16 +27,16 @@ const VALUE_CHARS_MAX = 60;
 const DELAYED_MS = 100;
 
 /** What has last happened to the server that a failure concerns, in the order of time. None of it is blamed. */
-export function lastMomentsOf(explanation: Explanation, failure: RunFailure, found: Found): Moment[] {
+export function lastMomentsOf(explanation: ExplainedEvents, question: Question, found: Found): Row[] {
   const { waits, history, linesIn } = found;
   const { run, keyEvents, isHang } = explanation;
   const { original } = run.record;
-  const step = isHang ? undefined : failingStep(explanation, failure);
+  const step = isHang ? undefined : failingStep(explanation, question);
   const until = step?.event ?? Number.POSITIVE_INFINITY;
   const node = step?.node ?? waits[0]?.node ?? original?.lastCall?.to ?? keyEvents.at(-1)?.node ?? undefined;
   const message = lastAnswered(run, node, step);
   const server = run.isClient(node ?? -1) ? message?.to : node;
-  const writes = history?.rows.filter(({ site, event, nodes }) => site && event <= until && nodes[0] === server);
+  const writes = history?.rows.filter((row) => row.site && row.event <= until && row.node === server);
   const write = writes?.findLast(({ event }) => run.step(event)?.told !== 'boot');
   const moments = lastFaults(run, server, until);
   if (original?.lastCall && !step) moments.push(ofCall(run, original.lastCall, linesIn));
@@ -45,18 +44,20 @@ export function lastMomentsOf(explanation: Explanation, failure: RunFailure, fou
     moments.push(isDelayed(run, message, node) ? ofLateReply(run, message) : ofReply(run, message, step));
   if (step && write?.place) {
     const text = `${write.hasVerb ? '' : 'writes '}${write.text}${savingOf(run, write, until)}`;
-    moments.push({ ...at(run, write.event, text, [write.place]), write });
+    moments.push({ ...rowAt(run, write.event, text), site: write.site, place: write.place });
   }
-  if (step && original) moments.push(at(run, step.event, describeStep(run, step).text, linesIn(step.stack)));
-  return moments.sort((a, b) => a.atMs - b.atMs);
+  if (step && original)
+    moments.push(withLines(rowAt(run, step.event, describeStep(run, step).text), linesIn(step.stack)));
+  const msOf = ({ event, atMs = msAt(run, event) }: Row) => atMs;
+  return moments.sort((a, b) => msOf(a) - msOf(b));
 }
 
 /** A test of the handout names no step. But it checks each entry at once, unless it has clients. */
-function failingStep({ run, keyEvents: all }: Explanation, failure: RunFailure): RecordedStep | undefined {
+function failingStep({ run, keyEvents: all }: ExplainedEvents, question: Question): RecordedStep | undefined {
   const keyEvents = all.filter(({ isUnlinked }) => !isUnlinked);
   const { steps, original, endMs } = run.record;
   const shown = keyEvents.find(({ role }) => role === 'mistake') ?? keyEvents.findLast(({ role }) => role !== 'before');
-  if (shown || !original || failure.thrown) return run.step((shown ?? failure).event);
+  if (shown || !original || question.thrown) return run.step((shown ?? question).event);
   const last = steps.findLast((step) => step.applies ?? step.installs ?? step.appliesAfterKill);
   return last && !original.lastCall && endMs - last.atMs < PATIENCE_MS ? last : undefined;
 }
@@ -83,49 +84,49 @@ function isDelayed(run: RecordedRun, { from, replied, returned }: RecordedMessag
   );
 }
 
-function ofLateReply(run: RecordedRun, message: RecordedMessage): Moment {
+function ofLateReply(run: RecordedRun, message: RecordedMessage): Row {
   const { to, value, replied = 0, returned = 0 } = message;
   const reply = `${shorten(run.spelled(value), VALUE_CHARS_MAX)} to ${nameOf(message)}`;
   const delay = showNumber(Math.round(msBetween(run, replied, returned)));
-  return at(run, returned, `gets the reply ${reply}, which ${run.name(to)} sent ${delay} ms earlier`);
+  return rowAt(run, returned, `gets the reply ${reply}, which ${run.name(to)} sent ${delay} ms earlier`);
 }
 
-function at(run: RecordedRun, event: number, text: string, lines: Line[] = []): Moment {
-  const { atMs = 0, node = 0 } = run.step(event) ?? {};
-  return { event, atMs, who: run.name(node), text, lines };
+function withLines(row: Row, [place, ...callers]: readonly Line[]): Row {
+  return { ...row, place, callers };
 }
 
 /** The last faults of a server, and the last one of all. Those of one millisecond share a row. */
-function lastFaults(run: RecordedRun, server: number | undefined, until: number): Moment[] {
+function lastFaults(run: RecordedRun, server: number | undefined, until: number): Row[] {
   const faults = run.record.faults.filter(({ event }) => event < until);
   const rows = groupsOf(faults, ({ atMs }) => Math.round(atMs));
   const own = rows.filter((row) => server === undefined || row.some(({ groups }) => groups.flat().includes(server)));
   return [...new Set([...own.slice(-OWN_FAULTS_MAX), ...rows.slice(-1)])].map((row) => {
     // The course's tester disconnects the servers that it crashes, one after the other.
     const main = row.filter(({ kind }) => run.record.original && (kind === 'crash' || kind === 'restart'));
-    const { atMs } = main[0] ?? row[0];
+    const { event, atMs } = main[0] ?? row[0];
     const told = (main.length > 0 ? main : row).map((fault) => ({ ...fault, atMs }));
-    return { atMs, who: '', text: faultsText(run, told), lines: [] };
+    return { event, atMs, node: null, text: faultsText(run, told) };
   });
 }
 
 /** The reply on which the failing step has acted also has the condition at which its handler has ended. */
-function ofReply(run: RecordedRun, message: RecordedMessage, step: RecordedStep | undefined): Moment {
+function ofReply(run: RecordedRun, message: RecordedMessage, step: RecordedStep | undefined): Row {
   const { from, value, arrived, replied = 0, returned, lost } = message;
   const text = `replies ${shorten(run.spelled(value), VALUE_CHARS_MAX)} to ${nameOf(message)} from ${run.name(from)}`;
   const hasBranch = run instanceof SlicedRun && step && returned === step.event && replied === arrived;
   const branch = hasBranch ? ofAnswer(run.sources.trace, message).filter(({ note }) => note) : [];
-  return at(run, replied, lost ? `${text}; the reply is lost` : text, branch.slice(-1));
+  return withLines(rowAt(run, replied, lost ? `${text}; the reply is lost` : text), branch.slice(-1));
 }
 
-function ofCall(run: RecordedRun, call: ClientCall, linesIn: LinesIn): Moment {
+function ofCall(run: RecordedRun, call: ClientCall, linesIn: LinesIn): Row {
   const reply = call.reply === undefined ? 'no reply' : shorten(run.spelled(call.reply), VALUE_CHARS_MAX);
   const text = `gets ${reply}${call.to === undefined ? '' : ` from ${run.name(call.to)}`} to ${showRequest(run, call)}`;
-  return { atMs: call.atMs, who: 'a client', text, lines: linesIn(call.stack) };
+  const event = run.record.steps.findLast(({ atMs }) => atMs <= call.atMs)?.event ?? 0;
+  return withLines({ event, atMs: call.atMs, node: null, who: 'a client', text }, linesIn(call.stack));
 }
 
 /** Whether a write has reached the disk. Raft has to persist only three variables, and a service may have no snapshots. */
-function savingOf(run: RecordedRun, { event, place, site }: HistoryRow, until: number): string {
+function savingOf(run: RecordedRun, { event, place, site }: Row, until: number): string {
   const saves = ({ persists }: RecordedStep) => persists?.some((each) => isOfRaft(place) || 'snapshot' in each);
   const since = run.record.steps.slice(run.positionAt(event), run.positionAt(until) + 1);
   const [written = []] = since[0]?.changes?.find((change) => change[2] === site) ?? [];

@@ -1,6 +1,6 @@
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedFault } from '../../testkit/lab-test/observed-run/run-record.ts';
-import type { KeyEvent } from '../obligations/obligation.ts';
+import type { KeyEvent } from '../obligations/key-event.ts';
 
 /** So many rows of an explanation are kept for faults. */
 const FAULTS_MAX = 3;

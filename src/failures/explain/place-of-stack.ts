@@ -1,7 +1,7 @@
 import { INLINED } from '../../harness/nodes/bundle-error.ts';
 import { placesIn, type SourcePlace } from '../../runner/submission/stack-map.ts';
 import { STEPS_END } from '../../testkit/lab-test/failure.ts';
-import { type FailureValues, TEST_PASSES } from '../../testkit/lab-test/test-run.ts';
+import { type RunFailure, stuckIn, TEST_PASSES, thrownIn } from '../../testkit/lab-test/test-run.ts';
 
 export type NotedPlace = SourcePlace & { note?: string | undefined };
 
@@ -16,13 +16,13 @@ type Frame = SourcePlace & { name: string; note: string | undefined; isInlined: 
  * @param isAccessor tells the same of a frame that Go has inlined.
  */
 export function placesOfStack(
-  failure: FailureValues,
+  failure: RunFailure,
   isInHelper: (frame: SourcePlace) => boolean = () => false,
   isAccessor: (frame: SourcePlace) => boolean = () => true,
 ): Frame[] {
-  const { stack, property, cause, thrown, stuck } = failure;
+  const { stack, property, cause } = failure;
   const isOriginal = property === TEST_PASSES;
-  if (isOfProfile(failure) || (isOriginal && cause !== 'deadlock' && thrown === undefined)) return [];
+  if (isOfProfile(failure) || (isOriginal && cause !== 'deadlock' && thrownIn(failure) === undefined)) return [];
   const all = framesIn(stack);
   // The tester's own stack comes before the first title.
   const stacks = all
@@ -33,12 +33,13 @@ export function placesOfStack(
   const [first = [], second] = stacks;
   if (second === undefined) return first.map((each) => ({ ...each, note: undefined }));
   const innermost = stacks.flatMap((each) => each.slice(0, 1));
-  return stuck || cause === 'deadlock' ? [...whereHeld(first, second), ...innermost] : innermost;
+  return stuckIn(failure) || cause === 'deadlock' ? [...whereHeld(first, second), ...innermost] : innermost;
 }
 
 /** Tells whether a failure's stack is only the busiest one of a profile. Its lines may be innocent. */
-export function isOfProfile({ property, cause, stuck }: FailureValues): boolean {
-  return cause === 'cpu-limit' || (property === STEPS_END && cause === undefined && stuck === undefined);
+export function isOfProfile(failure: RunFailure): boolean {
+  const { property, cause } = failure;
+  return cause === 'cpu-limit' || (property === STEPS_END && cause === undefined && !stuckIn(failure));
 }
 
 /** The line at which the function that has taken a lock blocks, or calls what blocks. A `return` with the lock comes before its Lock. */

@@ -1,4 +1,4 @@
-import type { KeyEvent } from '../obligations/obligation.ts';
+import type { KeyEvent } from '../obligations/key-event.ts';
 import { PROVABLE } from '../obligations/rules.ts';
 import { changeOf } from '../own-code/variable.ts';
 import { speaksMaelstrom } from '../record/maelstrom-steps.ts';

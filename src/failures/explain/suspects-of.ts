@@ -1,6 +1,6 @@
 import { power } from '../../base/portable-math.ts';
-import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
-import { worded } from '../../testkit/lab-test/worded.ts';
+import { wholeStack } from '../../testkit/lab-test/worded.ts';
+import type { Question } from '../obligations/question.ts';
 import { leadsOf } from '../slice/criteria.ts';
 import type { Criterion } from '../slice/focus.ts';
 import { leadsOfStacks } from '../slice/frames.ts';
@@ -26,17 +26,16 @@ const KEPT = { trusted: 0.15, unconcerned: 0.5 };
 export function suspectsOf(
   explanation: Explanation,
   sources: Sources,
-  failure: RunFailure,
+  question: Question,
   { waits, history }: { waits: readonly Wait[]; history: History | undefined },
 ): Suspect[] {
-  // The step in which such a finding was noticed has nothing to do with its cause.
-  if ('reason' in failure && failure.reason === 'forgiven') return [];
   const trustsRaft = explanation.followed !== undefined && !waits.some(({ isOfRaft }) => isOfRaft);
   const inTurn = (weight: number, criteria: readonly Criterion[]) =>
     criteria.flatMap((each, place) => scaled(weight * power(LATER, place), leadsOf(sources, each, trustsRaft)));
   const ofWaits = waits.flatMap(({ criteria }, place) => inTurn(power(LATER, place / 2), criteria));
-  const stacks = framesIn(worded(failure).stack).filter(({ length }) => length > 0);
-  const ofStacks = leadsOfStacks(sources.trace, stacks, failure);
+  const stacks = framesIn(wholeStack(question)).filter(({ length }) => length > 0);
+  const isCrash = question.kind === 'crash' && question.cause !== 'deadlock';
+  const ofStacks = leadsOfStacks(sources.trace, stacks, question.event, isCrash);
   const keyEventAt = (event: number) => explanation.keyEvents.find((each) => each.event === event);
   // An omission has no statement, so the waits say more about it than a step that is only near it.
   const decisive = explanation.decisiveEvents.map((event) => keyEventAt(event) ?? { event, isOmission: undefined });
@@ -50,7 +49,7 @@ export function suspectsOf(
   const isProved = explanation.keyEvents.some(({ role }) => role === 'mistake');
   const losses = history?.rows.filter(({ isLoss, site }) => isLoss && site !== undefined && !isProved) ?? [];
   // A stuck lock and a crash depend on their own statements, whatever else was going on.
-  const isOwn = ofStacks.length > 0 && (failure.cause === 'deadlock' || (failure.kind === 'crash' && !isMarked));
+  const isOwn = ofStacks.length > 0 && (question.cause === 'deadlock' || (question.kind === 'crash' && !isMarked));
   const leads = isOwn
     ? ofStacks
     : [

@@ -9,6 +9,7 @@ import type { Snapshot } from '../../runner/submission/snapshot.ts';
 import type { Submission } from '../../runner/submission/submission.ts';
 import type { FinishedRun, PlannedRun, RunResult } from '../../runner/verdict/run-result.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
+import { stuckIn } from '../../testkit/lab-test/test-run.ts';
 
 /** Number of seeds with which each layer is tried. A single run may pass with other code by chance. */
 const SEEDS = 2;
@@ -39,7 +40,7 @@ export async function whichLayer({ results, ...search }: LayerSearch): Promise<M
   const found = new Map<PlannedRun, string>();
   const failing = results.filter(
     ({ plannedRun, run }) =>
-      plannedRun.test.entry.observesRaft && breaksProperty(run) && run.failure?.stuck?.loop !== 'endless',
+      plannedRun.test.entry.observesRaft && breaksProperty(run) && stuckIn(run.failure)?.loop !== 'endless',
   );
   const firsts = uniqueBy(failing, ({ plannedRun }) => plannedRun.test).sort((a, b) => a.run.events - b.run.events);
   for (const { plannedRun, run } of uniqueBy(firsts, (each) => each.plannedRun.test.entry)) {

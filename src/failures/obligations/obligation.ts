@@ -1,56 +1,14 @@
-import { known } from '../../base/assert.ts';
-import { groupBy } from '../../base/group-by.ts';
-import type { Action } from '../../testkit/lab-test/actions/action.ts';
-import { toldOf } from '../../testkit/lab-test/actions/action.ts';
-import type { Certainty } from '../../testkit/lab-test/certainty.ts';
-import type { Evidence } from '../../testkit/lab-test/failure.ts';
+import { groupBy, uniqueBy } from '../../base/group-by.ts';
 import { oncePerRun, type RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
-import type { FailureValues } from '../../testkit/lab-test/test-run.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
-import type { Focus } from '../slice/focus.ts';
-import type { Topic } from '../trail/history.ts';
-import { PROVABLE, type RuleName } from './rules.ts';
-
-/** A step that is shown as proof of a failure. */
-export interface KeyEvent extends Evidence, Focus {
-  /** A checker knows only what it has seen, even of the step that it calls the mistake. */
-  certainty: Certainty;
-  /** The rule that the step breaks; absent: the run does not show which. */
-  rule?: RuleName;
-  /** Is it one of Raft's obligations that the step breaks? */
-  isOfRaft?: true;
-  /** The field or variable that the step had to compare. */
-  concerned?: string | undefined;
-  /** The other values of that check. They show where it is if the comparison of `concerned` is missing. */
-  alongside?: readonly (string | undefined)[];
-  /** May the mistake be in the statements of this step, too? */
-  isCause?: true;
-  /** True if the step belongs to a broken rule that nothing links to the failure, except that it came first. */
-  isUnlinked?: true;
-  /** Has the step only shown that something is missing? Then the waits tell which statement is in the way. */
-  isOmission?: true;
-}
-
-/** A step that has touched the thing that failed. */
-export interface Touch {
-  event: number;
-  /** The words for the step, if they differ from its usual ones. */
-  text?: string;
-  topic?: Topic;
-}
-
-/** The part of a failure that its explanation needs. */
-export type ToldFailure = Pick<
-  FailureValues,
-  'kind' | 'event' | 'evidence' | 'property' | 'holds' | 'cause' | 'subject' | 'unsentField' | 'stuck' | 'thrown'
-> &
-  Partial<Pick<FailureValues, 'stack' | 'observed' | 'observation' | 'scenario'>>;
+import type { KeyEvent } from './key-event.ts';
+import type { Question } from './question.ts';
 
 /** A run that failed, and what is known of it. */
 export interface Facts {
   run: RecordedRun;
-  failure: ToldFailure;
+  question: Question;
   /** Absent if the run was recorded without statements and variables. */
   code: ParsedCode | undefined;
   /** The steps that have broken an obligation which rests on this one. */
@@ -80,52 +38,20 @@ export function firstBroken<Known extends Facts>(proof: Proof<Known>, facts: Kno
   });
 }
 
-/** A step that is wrong. Only some rules can be proved broken by a single step. */
-export function mistake(run: RecordedRun, event: number, action: Action, rule?: RuleName): KeyEvent {
-  const certainty = PROVABLE.includes(rule) ? 'proved' : 'guess';
-  return { ...seen(run, event, action), role: 'mistake', certainty, ...(rule && { rule }) };
+/** What a lemma finds in a run, whatever has failed there. */
+export interface Trial {
+  /** The name of its function. */
+  by: string;
+  found: readonly KeyEvent[] | undefined;
 }
 
-/** The steps that a checker has named. */
-export function namedIn({ evidence }: Pick<ToldFailure, 'evidence'>): KeyEvent[] {
-  return evidence.map((each) => ({ ...each, certainty: 'seen' }));
-}
-
-/** A step that was right, and that the mistake contradicts. */
-export function seen(run: RecordedRun, event: number, action: Action): KeyEvent {
-  const { node } = known(run.record.steps[run.positionAt(event)], `step of event ${event}`);
-  return { event, node, role: 'before', certainty: 'seen', ...toldOf(run.name(node), action) };
-}
-
-/** A step that follows from an earlier mistake. */
-export function consequence(run: RecordedRun, event: number, action: Action): KeyEvent {
-  return asConsequence(seen(run, event, action));
-}
-
-export function asConsequence({ event, node, action, clause, text }: KeyEvent): KeyEvent {
-  return {
-    event,
-    node,
-    ...(action && { action }),
-    ...(clause && { clause }),
-    text,
-    role: 'consequence',
-    certainty: 'seen',
-  };
-}
-
-/** A step that looks wrong, although the run does not prove that the failure comes from it. */
-export function asCause({ rule: _, ...keyEvent }: KeyEvent): KeyEvent {
-  return { ...keyEvent, role: 'before', certainty: 'guess', isCause: true };
-}
-
-export function asMistake(keyEvent: KeyEvent): KeyEvent {
-  return { ...keyEvent, role: 'mistake', certainty: 'guess' };
-}
-
-/** A step in which something wrong was made, although the run does not prove the step wrong. */
-export function cause(run: RecordedRun, event: number, action: Action, focus: Focus = {}): KeyEvent {
-  return { ...asCause(seen(run, event, action)), ...focus };
+/** Tries every lemma of some proofs once, as if the first property that rests on it had failed. */
+export function tryProofs<Known extends Facts>(proofs: Readonly<Record<string, Proof<Known>>>, facts: Known): Trial[] {
+  const all = Object.entries(proofs).flatMap(([property, proof]) => proof.flat().map((lemma) => ({ lemma, property })));
+  return uniqueBy(all, ({ lemma }) => lemma).map(({ lemma, property }) => ({
+    by: lemma.name,
+    found: lemma({ ...facts, question: { ...facts.question, property } }),
+  }));
 }
 
 /** The first answer that one of the items gives. */

@@ -7,13 +7,16 @@ import { endOf } from '../slice/trace.ts';
 import { isPrint } from '../source/is-print.ts';
 import type { Program } from '../source/program.ts';
 import { inputsOf, partsOf, type Stmt } from '../source/syntax.ts';
-import { firstOf, type KeyEvent, mistake, type ToldFailure } from './obligation.ts';
+import type { KeyEvent } from './key-event.ts';
+import { mistake } from './key-event.ts';
+import { firstOf } from './obligation.ts';
+import type { Question } from './question.ts';
 
 /**
  * The first step that gets a message and uses a field whose value gob has left out of an RPC. It is only a guess at the cause.
  * Undefined if there is none: a sender may keep something for itself in such a field, and a receiver may only print or keep it.
  */
-export function useOfUnsent(run: RecordedRun, { unsentField }: ToldFailure): KeyEvent | undefined {
+export function useOfUnsent(run: RecordedRun, { unsentField }: Question): KeyEvent | undefined {
   if (unsentField === undefined || !(run instanceof SlicedRun)) return undefined;
   const { trace } = run.sources;
   const { code, program } = trace;

@@ -7,7 +7,7 @@ import type { ProbedFile } from '../../runner/submission/probed-file.ts';
 import { placesIn } from '../../runner/submission/stack-map.ts';
 import type { RunResult } from '../../runner/verdict/run-result.ts';
 import type { RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
-import { endOf } from '../../testkit/lab-test/test-run.ts';
+import { endOf, thrownIn } from '../../testkit/lab-test/test-run.ts';
 import { SourceFiles, type SourceVersion } from '../own-code/source-files.ts';
 import { type AddedPrint, type Probe, ProbePlan } from './probe-plan.ts';
 import { withReadings } from './with-readings.ts';
@@ -75,7 +75,8 @@ export function isSameRun(first: RunResult, second: RunResult): boolean {
   const [before, after] = [first, second].map((run) => (endOf(run)?.kind === 'crash' ? endOf(run) : undefined));
   const [place, other] = [before, after].map((crash) => placesIn(crash?.stack ?? '')[0]);
   const isSameLine = place !== undefined && place.file === other?.file && place.line === other.line;
-  const isSameEnd = before?.message === after?.message || (isSameLine && QUOTES_PROBE.test(after?.thrown ?? ''));
+  const isSameEnd =
+    before?.message === after?.message || (isSameLine && QUOTES_PROBE.test(thrownIn(after ?? null) ?? ''));
   return first.digest !== '' && first.digest === second.digest && isSameEnd;
 }
 

@@ -4,9 +4,9 @@ import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-recor
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import type { ValuesAt } from '../excerpts/passage.ts';
 import type { FullExplanation } from '../explain/explain-run.ts';
-import type { Examined } from '../explain/kept-explanations.ts';
-import { rootCauseOf } from '../explain/root-cause-of.ts';
 import { SourceFiles } from '../own-code/source-files.ts';
+import type { Examined } from '../root-cause/kept-explanations.ts';
+import { rootCauseOf } from '../root-cause/root-cause-of.ts';
 import { SlicedRun } from '../slice/sliced-run.ts';
 import type { Execution, Trace } from '../slice/trace.ts';
 import { type Expr, exprsOf, isOperation } from '../source/syntax.ts';

@@ -1,3 +1,4 @@
+import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedFault } from '../../testkit/lab-test/observed-run/run-record.ts';
 
 export interface FaultLine {
@@ -21,4 +22,18 @@ export function faultLines(
     else lines.push({ atMs, text, verb });
   }
   return lines;
+}
+
+const FAULTS_SHOWN = 3;
+const FAULT_CHARS = 160;
+
+/** Some faults of one moment, in one line. */
+export function faultsText(run: RecordedRun, faults: readonly RecordedFault[]): string {
+  const all = faultLines(faults, (id) => run.name(id));
+  const injected = faults.filter(({ isRepair }) => !isRepair);
+  // A new fault matters more than the end of an old one.
+  const isLong = all.length > FAULTS_SHOWN || all.map(({ text }) => text).join('').length > FAULT_CHARS;
+  const lines = isLong && injected.length > 0 ? faultLines(injected, (id) => run.name(id)) : all;
+  const shown = lines.slice(0, FAULTS_SHOWN).map(({ text }) => text);
+  return [...shown, ...(lines.length > FAULTS_SHOWN ? [`${lines.length - FAULTS_SHOWN} more`] : [])].join('; ');
 }

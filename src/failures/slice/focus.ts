@@ -3,7 +3,7 @@ import type { Effect } from '../source/effects.ts';
 /** The part of a step that is wrong. It names what the node did, and nothing in the student's source. */
 export interface Focus {
   /** The site of a recorded write. If it has not run in the step, it should have. */
-  site?: number;
+  site?: number | undefined;
   /** A variable that has the wrong value after the step. */
   variable?: readonly string[] | undefined;
   /** A variable that the step should have assigned: beside `site`, or else beside `field` of its reply. */

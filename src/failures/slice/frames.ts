@@ -1,7 +1,6 @@
 import { power } from '../../base/portable-math.ts';
 import type { SourcePlace } from '../../runner/submission/stack-map.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
-import type { FailureValues } from '../../testkit/lab-test/test-run.ts';
 import { actsForCaller } from '../source/acts-for-caller.ts';
 import { isHandouts } from '../source/is-handouts.ts';
 import { exprsOf, isOperation, operandsOf, type Stmt } from '../source/syntax.ts';
@@ -13,8 +12,6 @@ const HELPER_STATEMENTS_MAX = 3;
 /** A frame's note is what the title of its stack says that the goroutine has done, such as "took the lock". */
 type Stack = readonly (SourcePlace & { note?: string | undefined })[];
 
-type Failed = Pick<FailureValues, 'event' | 'kind' | 'cause'>;
-
 /** The innermost frame is often a small function that indexes a list, and its callers have the wrong index. */
 const FRAMES_MAX = 4;
 
@@ -22,10 +19,9 @@ const FRAMES_MAX = 4;
  * The questions about a failure that names its own places. The excerpts already tell who holds a lock, races or is paused there.
  *
  * @param stacks each with its innermost frame first.
+ * @param isCrash false if the code only blocks or races there.
  */
-export function leadsOfStacks(trace: Trace, stacks: readonly Stack[], failure: Failed): Lead[] {
-  const { event } = failure;
-  const isCrash = failure.kind === 'crash' && failure.cause !== 'deadlock';
+export function leadsOfStacks(trace: Trace, stacks: readonly Stack[], event: number, isCrash: boolean): Lead[] {
   return stacks.flatMap((stack, place) => {
     const stmts = stack.flatMap((frame) => stmtAt(trace, frame) ?? []).slice(0, FRAMES_MAX);
     // All frames of a stack are on one node.

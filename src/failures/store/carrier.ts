@@ -1,7 +1,7 @@
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import { groupName, type Request, requestsOf } from '../record/requests.ts';
+import { stringsIn } from '../trail/find-variables.ts';
 import { type Holding, VALUE_END_CHARS } from '../trail/holdings.ts';
-import { stringsIn } from './find-variables.ts';
 
 /** A request that pushes a value to a group, or the reply to a pull. */
 export interface Carrier {

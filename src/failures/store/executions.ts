@@ -1,7 +1,7 @@
 import { groupsOf } from '../../base/group-by.ts';
 import { groupName } from '../record/requests.ts';
+import { endOfText, scalarsIn, type Write } from '../trail/find-variables.ts';
 import type { Entry, Trail } from '../trail/trail.ts';
-import { endOfText, scalarsIn, type Write } from './find-variables.ts';
 import type { GroupChange } from './group-changes.ts';
 
 /** A time at which a write was executed. A run may show its log entry, its change of the key, or both. */

@@ -9,11 +9,12 @@ import type { Path } from '../own-code/variable.ts';
 import { nameOf, shorten, showCall, showOperation } from '../record/describe-step.ts';
 import { showIdsIn } from '../record/request-ids.ts';
 import type { Attempts } from '../record/requests.ts';
-import type { History, HistoryRow } from '../trail/history.ts';
+import type { Row } from '../record/row.ts';
+import { timeOf } from '../record/row.ts';
+import { stringsIn, type Write } from '../trail/find-variables.ts';
+import type { History } from '../trail/history.ts';
 import { copiesOf, type Entry } from '../trail/trail.ts';
-import { timeOf } from '../waits/wait.ts';
 import type { Carrier } from './carrier.ts';
-import { stringsIn, type Write } from './find-variables.ts';
 import type { KeyChange, KeyStory } from './key-story.ts';
 import { groupLabel } from './shard-groups.ts';
 
@@ -55,13 +56,15 @@ export function keyHistoryOf(run: RecordedRun, code: ParsedCode, story: KeyStory
   ]);
   const paths = [...new Set([...ofKey, ...ofClerk].map(({ path }) => path))];
   const labelOf = remember((path: Path) => shortPath(path, paths));
-  const changes = [...ofKey, ...ofClerk].map((change): HistoryRow => {
+  const changes = [...ofKey, ...ofClerk].map((change): Row => {
     const statement = code.statementAt(change.site);
     const { entry } = executions.find(({ store }) => store === change) ?? {};
+    const [node = 0, ...laterNodes] = new Set(change.replicas.map(({ step }) => step.node));
     const text = describeChange(run, change, labelOf(change.path));
     return {
       event: change.step.event,
-      nodes: [...new Set(change.replicas.map(({ step }) => step.node))],
+      node,
+      laterNodes,
       text: entry && write ? `${describeEntry(run, entry, write)}: ${text}` : text,
       place: statement && { file: statement.file, line: statement.line },
       hasVerb: change.isRestore || Boolean(entry && write),
@@ -73,9 +76,7 @@ export function keyHistoryOf(run: RecordedRun, code: ParsedCode, story: KeyStory
   const ends = [...(write && write.call !== operation.call ? [write] : []), operation].flatMap((each) => {
     // The rows of a second store leave no room for the result.
     const isInShort = each === operation ? !again : first === undefined;
-    return each.end === undefined
-      ? []
-      : { event: each.end, nodes: [each.node], text: describeEnd(run, each), isInShort };
+    return each.end === undefined ? [] : { event: each.end, node: each.node, text: describeEnd(run, each), isInShort };
   });
   const messages = [
     ...executions
@@ -89,8 +90,8 @@ export function keyHistoryOf(run: RecordedRun, code: ParsedCode, story: KeyStory
   };
 }
 
-export function rowOfEntry(run: RecordedRun, entry: Entry, write: Write): HistoryRow {
-  return { event: entry.event, nodes: [entry.node], text: describeEntry(run, entry, write), isInShort: true };
+export function rowOfEntry(run: RecordedRun, entry: Entry, write: Write): Row {
+  return { event: entry.event, node: entry.node, text: describeEntry(run, entry, write), isInShort: true };
 }
 
 /** `applies append("x") at index 7, with clientId 5 and seq 3` */
@@ -99,12 +100,12 @@ function describeEntry(run: RecordedRun, { index, command }: Entry, { method, te
   return `applies ${showCall(run.method(method), [text])} at index ${index}${ids && `, with ${ids}`}`;
 }
 
-function rowOfTransfer(run: RecordedRun, { request, isReply, from, left }: Carrier): HistoryRow {
+function rowOfTransfer(run: RecordedRun, { request, isReply, from, left }: Carrier): Row {
   const [args, reply] = [request.args, request.value].map((text) => shorten(run.value(text), MESSAGE_CHARS));
   const text = isReply
     ? `answers ${request.name} ${args} from ${groupLabel(run, request.from)} without that value: ${reply}`
     : `sends ${request.name} to ${groupLabel(run, request.to)} without that value: ${args}`;
-  return { event: left, nodes: [from], text, isLoss: true, isInShort: true };
+  return { event: left, node: from, text, isLoss: true, isInShort: true };
 }
 
 export function describeEnd(run: RecordedRun, operation: Attempts): string {

@@ -3,11 +3,11 @@ import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { shapeOf } from '../own-code/variable.ts';
 import { hasAllChanges } from '../record/completeness.ts';
 import { type Attempts, attemptsOf, groupName, type Request } from '../record/requests.ts';
+import { endOfText, pathsOfClerk, pathsOfKey, stringsIn, type Write, writesOf } from '../trail/find-variables.ts';
 import { type Holding, holdingsOf } from '../trail/holdings.ts';
 import type { Trail } from '../trail/trail.ts';
 import { type Carrier, carrierOf } from './carrier.ts';
 import { type Execution, executionsOf, isStoredTwice } from './executions.ts';
-import { endOfText, pathsOfClerk, pathsOfKey, stringsIn, type Write, writesOf } from './find-variables.ts';
 import { type GroupChange, groupChangesOf } from './group-changes.ts';
 import { emptyTransferAfter, isOverwrite, unreadValue } from './missing-value.ts';
 
@@ -46,9 +46,9 @@ const OTHER_KEYS_MAX = 3;
 
 /** Undefined unless an operation on a key has returned, and the servers' variables show that key. */
 export function keyStoryOf(trail: Trail, code: ParsedCode): KeyStory | undefined {
-  const { run, key, operation, answer, failure } = trail;
+  const { run, key, operation, answer, question } = trail;
   const end = answer?.replied ?? operation?.end;
-  if (failure.kind !== 'safety' || key === undefined || operation?.end === undefined || end === undefined)
+  if (question.kind !== 'wrong-value' || key === undefined || operation?.end === undefined || end === undefined)
     return undefined;
   const groupOf = (node: number) => groupName(run, node);
   const untilEnd = (holdings: Trail['holdings']) => holdings.filter(({ step }) => step.event <= end);
@@ -107,11 +107,11 @@ function showsValues({ run, key, holdings }: Trail, code: ParsedCode): boolean {
 }
 
 /** The write that the checker names. If it names only gets, it is one that the result has twice, or the first that it lacks. */
-export function namedWrite({ run, failure }: Trail, operation: Attempts, writes: readonly Write[]): Write | undefined {
+export function namedWrite({ run, question }: Trail, operation: Attempts, writes: readonly Write[]): Write | undefined {
   const returned = run.value(operation.value);
   const timesIn = ({ text }: Write) => (text === '' ? 1 : String(returned).split(text).length - 1);
   const own = writes.find(({ call }) => call === operation.call);
-  const named = writes.filter((each) => each !== own && failure.evidence.some(({ event }) => event === each.end));
+  const named = writes.filter((each) => each !== own && question.evidence.some(({ event }) => event === each.end));
   if (own?.method === 'put') return own;
   const isUnique = (write: Write) => writes.every((other) => other === write || !other.text.includes(write.text));
   const done = writes.filter(({ end }) => end !== undefined && end < operation.call);

@@ -2,10 +2,10 @@
 
 import type { Json, RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import { attemptsOf, groupName, type Request, requestsOf } from '../record/requests.ts';
+import { endOfText, stringsIn, type Write } from '../trail/find-variables.ts';
 import { type Holding, VALUE_END_CHARS } from '../trail/holdings.ts';
 import type { Trail } from '../trail/trail.ts';
 import { type Carrier, TEXT_CHARS_MIN } from './carrier.ts';
-import { endOfText, stringsIn, type Write } from './find-variables.ts';
 
 /** So many written texts are looked for, to see which RPCs move values. */
 const SAMPLES_MAX = 40;

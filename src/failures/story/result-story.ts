@@ -1,18 +1,20 @@
 import { groupsOf, uniqueBy } from '../../base/group-by.ts';
 import { showTimes } from '../../base/show-number.ts';
-import type { Evidence } from '../../testkit/lab-test/failure.ts';
 import type { NamedCall, SuspectResult } from '../../testkit/lab-test/observations/calls.ts';
 import { isSameText } from '../../testkit/lab-test/observations/queries.ts';
 import { isFirstBoot, type RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedMessage } from '../../testkit/lab-test/observed-run/run-record.ts';
+import type { KeyEvent } from '../obligations/key-event.ts';
+import { keyEventOf } from '../obligations/key-event.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { nameOf, showCall } from '../record/describe-step.ts';
 import { type Operation, operationsOf } from '../record/operations.ts';
 import { groupName } from '../record/requests.ts';
+import type { Row } from '../record/row.ts';
 import { shorten } from '../record/shorten.ts';
 import { type ItemChange, storedChanges } from './item-holdings.ts';
 import { latestChanges, occasionOf, stateChangeRow } from './state-story.ts';
-import { keyEventOf, leavesOf, type Story, type StoryRow } from './story.ts';
+import { leavesOf, type Story } from './story.ts';
 
 const RESULT_CHARS = 100;
 const REPEATS_MAX = 3;
@@ -48,7 +50,7 @@ export function resultStory(
   run: RecordedRun,
   code: ParsedCode | undefined,
   seen: SuspectResult,
-  answer: Evidence | undefined,
+  answer: KeyEvent | undefined,
   flaw: Flaw,
 ): Story | undefined {
   const read = operationAt(run, seen);
@@ -90,9 +92,9 @@ export function resultStory(
     title: item === '' ? `The operations ${FLAWS[flaw].title}` : `The history of ${item}`,
     rows: uniqueBy([...rows, callRow(run, read, false)], ({ event }) => event),
     keyEvents: [
-      ...calls.slice(-1).map((row) => keyEventOf(run, row, 'before')),
-      ...(origin ? [{ ...keyEventOf(run, origin, 'before'), isCause: true } as const] : []),
-      keyEventOf(run, last, 'consequence'),
+      ...calls.slice(-1).map((row) => keyEventOf(row, 'before')),
+      ...(origin ? [{ ...keyEventOf(origin, 'before'), isCause: true } as const] : []),
+      keyEventOf(last, 'consequence'),
     ].sort((a, b) => a.event - b.event),
     quoted: [...(origin ? [origin] : []), ...states.slice(0, 1).filter(({ event }) => event !== origin?.event)],
     holdsUnderAnyFaults: true,
@@ -110,13 +112,13 @@ function operationAt(
   return alike.find((each) => distance(each) > -DRIFT_MS);
 }
 
-function callRow(run: RecordedRun, { node, method, args, call, end, value }: Operation, tellsEnd = true): StoryRow {
+function callRow(run: RecordedRun, { node, method, args, call, end, value }: Operation, tellsEnd = true): Row {
   const result = run.value(value) === null ? '' : ` ${shorten(run.value(value))}`;
   const ending = end === undefined ? ', which does not return' : `, which returns${result} in #${end}`;
   return { event: call, node, text: `calls ${showCall(method, run.value(args))}${tellsEnd ? ending : ''}` };
 }
 
-function endRow(run: RecordedRun, { node, method, args, value }: Operation, event: number, flaw: Flaw): StoryRow {
+function endRow(run: RecordedRun, { node, method, args, value }: Operation, event: number, flaw: Flaw): Row {
   const result = shorten(run.value(value), RESULT_CHARS);
   return { event, node, text: FLAWS[flaw].text(result, showCall(method, run.value(args))) };
 }
@@ -125,9 +127,9 @@ function endRow(run: RecordedRun, { node, method, args, value }: Operation, even
 function answerRow(
   run: RecordedRun,
   read: Operation,
-  answer: Evidence | undefined,
+  answer: KeyEvent | undefined,
   { item, changes }: Stored,
-): StoryRow | undefined {
+): Row | undefined {
   const step = run.step(answer?.event);
   if (step === undefined || step.node === read.node) return undefined;
   const [some] = changes;
@@ -157,7 +159,7 @@ function requestsAbout(
   });
 }
 
-function changeRow(run: RecordedRun, { step, variable, before, after, site }: ItemChange, item: string): StoryRow {
+function changeRow(run: RecordedRun, { step, variable, before, after, site }: ItemChange, item: string): Row {
   const often = before === 0 && after === 1 ? '' : ` ${showTimes(after)}`;
   const holding = after === 0 ? `no longer has ${item}` : `now has ${item}${often}`;
   return { event: step.event, node: step.node, text: `${occasionOf(run, step)}: ${variable} ${holding}`, site };
@@ -169,7 +171,7 @@ function ignoredRow(
   requests: readonly RecordedMessage[],
   changes: readonly ItemChange[],
   item: string,
-): StoryRow | undefined {
+): Row | undefined {
   const storing = changes.flatMap(({ step }) => run.messageOf(step) ?? []);
   const isLikeStoring = ({ to, method }: RecordedMessage) =>
     storing.some((each) => each.method === method && groupName(run, each.to) === groupName(run, to));
@@ -190,7 +192,7 @@ function senderOf({ from, sent }: RecordedMessage, operations: readonly Operatio
 }
 
 /** The second arrival of each request that has reached a server several times. Two operations may send equal requests. */
-function repeatRows(requests: readonly RecordedMessage[], operations: readonly Operation[]): StoryRow[] {
+function repeatRows(requests: readonly RecordedMessage[], operations: readonly Operation[]): Row[] {
   const byArrival = requests.toSorted((a, b) => (a.arrived ?? 0) - (b.arrived ?? 0));
   const rows = groupsOf(
     byArrival,

@@ -1,11 +1,13 @@
 import { uniqueBy } from '../../base/group-by.ts';
-import type { Evidence } from '../../testkit/lab-test/failure.ts';
 import { isFirstBoot, type RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
+import type { KeyEvent } from '../obligations/key-event.ts';
+import { keyEventOf } from '../obligations/key-event.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
-import { describeStep, nameOf, showCall } from '../record/describe-step.ts';
+import { nameOf, showCall } from '../record/describe-step.ts';
+import type { Row } from '../record/row.ts';
 import { describeStateChange, type StateDifference, stateChangesOf } from '../record/shown-states.ts';
-import { keyEventOf, leavesOf, type Story, type StoryRow } from './story.ts';
+import { leavesOf, type Story } from './story.ts';
 
 const CHANGES_MAX = 6;
 const QUOTED_MAX = 3;
@@ -15,7 +17,7 @@ const QUOTED_MAX = 3;
  *
  * @param checked the `mistake` is the step after which an invariant fails. Any other step has given a test its latest result.
  */
-export function stateStory(run: RecordedRun, code: ParsedCode | undefined, checked: Evidence): Story | undefined {
+export function stateStory(run: RecordedRun, code: ParsedCode | undefined, checked: KeyEvent): Story | undefined {
   const step = run.step(checked.event);
   if (step === undefined) return undefined;
   const isOfInvariant = checked.role === 'mistake';
@@ -25,8 +27,7 @@ export function stateStory(run: RecordedRun, code: ParsedCode | undefined, check
     .slice(0, CHANGES_MAX)
     .map((each) => stateChangeRow(run, code, each, each === step ? `, ${ending}` : ''));
   const own = changes.find(({ event }) => event === step.event);
-  const seen = checked.clause ?? describeStep(run, step).text;
-  const last = own ?? { event: step.event, node: step.node, text: `${seen}, ${ending}` };
+  const last = own ?? { event: step.event, node: step.node, text: `${checked.text}, ${ending}` };
   const earlier = changes.filter((row) => row !== own);
   const ofNode = changes.filter(({ node }) => node === step.node);
   // A result of a node that shows its state comes from that state.
@@ -36,8 +37,8 @@ export function stateStory(run: RecordedRun, code: ParsedCode | undefined, check
     title: changes.length > 0 ? 'The latest changes of state' : 'The last result that the test has got',
     rows: [last, ...earlier],
     keyEvents: [
-      ...(source ? [{ ...keyEventOf(run, source, 'before'), isCause: true } as const] : []),
-      keyEventOf(run, last, 'consequence'),
+      ...(source ? [{ ...keyEventOf(source, 'before'), isCause: true } as const] : []),
+      keyEventOf(last, 'consequence'),
     ],
     quoted: uniqueBy(behind, ({ site }) => site).slice(0, QUOTED_MAX),
     holdsUnderAnyFaults: isOfInvariant,
@@ -50,12 +51,7 @@ export function latestChanges(run: RecordedRun, isWanted: (step: RecordedStep) =
   return [...new Set([...uniqueBy(latestFirst, ({ node }) => node), ...latestFirst])];
 }
 
-export function stateChangeRow(
-  run: RecordedRun,
-  code: ParsedCode | undefined,
-  step: RecordedStep,
-  outcome = '',
-): StoryRow {
+export function stateChangeRow(run: RecordedRun, code: ParsedCode | undefined, step: RecordedStep, outcome = ''): Row {
   const differences = stateChangesOf(run).get(step) ?? [];
   const text = `${occasionOf(run, step)}${outcome}: ${describeStateChange(differences)}`;
   return { event: step.event, node: step.node, text, site: code && writerOf(code, step, differences) };

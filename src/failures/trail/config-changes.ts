@@ -1,7 +1,9 @@
 import type { Action } from '../../testkit/lab-test/actions/action.ts';
 import { readJson } from '../../testkit/lab-test/observed-run/read-json.ts';
 import type { Json } from '../../testkit/lab-test/observed-run/recorded-run.ts';
-import { cause, firstOf, type KeyEvent } from '../obligations/obligation.ts';
+import type { KeyEvent } from '../obligations/key-event.ts';
+import { cause } from '../obligations/key-event.ts';
+import { firstOf } from '../obligations/obligation.ts';
 import { field } from '../record/describe-step.ts';
 import { numberIn } from '../record/raft-calls.ts';
 import { attemptsOf, type Request, requestsOf, showRequest } from '../record/requests.ts';

@@ -1,7 +1,9 @@
 import { showPath, showValue } from '../../harness/nodes/variables/value.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
-import { firstOf, type KeyEvent, type ToldFailure } from '../obligations/obligation.ts';
+import type { KeyEvent } from '../obligations/key-event.ts';
+import { firstOf } from '../obligations/obligation.ts';
+import type { Question } from '../obligations/question.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import {
   applyChange,
@@ -21,7 +23,7 @@ import { raftVariables } from './raft-variables.ts';
 const ENTRY_CHARS = 56;
 
 /** The log index that a failure is about: one that is named, disputed, wrongly applied, or never agreed on. */
-export function indexOf(run: RecordedRun, { kind }: ToldFailure, keyEvents: readonly KeyEvent[]): number | undefined {
+export function indexOf(run: RecordedRun, { kind }: Question, keyEvents: readonly KeyEvent[]): number | undefined {
   const steps = keyEvents.flatMap(({ event, role }) => (role !== 'before' && run.step(event)) || []).reverse();
   const chosen = new Map(
     run.record.steps.toReversed().flatMap(({ applies = [] }) => applies.map(({ index, command }) => [index, command])),
@@ -33,7 +35,7 @@ export function indexOf(run: RecordedRun, { kind }: ToldFailure, keyEvents: read
   return [
     keyEvents.findLast(({ index }) => index !== undefined)?.index,
     applies.find(({ index, command }) => chosen.get(index) !== command)?.index,
-    kind === 'liveness' ? numberIn(run.value(started?.value), 'index') : applies[0]?.index,
+    kind === 'hang' ? numberIn(run.value(started?.value), 'index') : applies[0]?.index,
     raftCalls(run).find(({ entries, arrived }) => entries.length > 0 && arrived === steps.at(-1)?.event)?.lastIndex,
   ].find((index = 0) => index > 0);
 }

@@ -1,4 +1,6 @@
-import { cause, type KeyEvent, msBetween, stepsOf } from '../obligations/obligation.ts';
+import type { KeyEvent } from '../obligations/key-event.ts';
+import { cause } from '../obligations/key-event.ts';
+import { msBetween, stepsOf } from '../obligations/obligation.ts';
 import { changeOf } from '../own-code/variable.ts';
 import { raftCalls } from '../record/raft-calls.ts';
 import { raftVariables } from './raft-variables.ts';

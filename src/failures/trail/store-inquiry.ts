@@ -1,5 +1,5 @@
-import { type Inquiry, type StoreLemmas, tryProofs } from '../obligations/lemmas.ts';
-import { firstBroken, type KeyEvent, type Proof, stepsOf } from '../obligations/obligation.ts';
+import type { KeyEvent } from '../obligations/key-event.ts';
+import { firstBroken, type Proof, stepsOf, tryProofs } from '../obligations/obligation.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { hasVariables } from '../record/completeness.ts';
 import { field, shorten, showOperation } from '../record/describe-step.ts';
@@ -7,6 +7,7 @@ import { configsIn } from './configs-in.ts';
 import type { History } from './history.ts';
 import { historyOfChanges } from './history-of.ts';
 import { holdingsOf, VALUE_END_CHARS } from './holdings.ts';
+import type { Inquiry, StoreLemmas } from './inquiry.ts';
 import { copiesOf, namedReads, READ, type Trail, touchesOfKey } from './trail.ts';
 
 /** Follows the key, the shard or the configuration that has failed in a store. */
@@ -17,7 +18,7 @@ export function storeInquiry(trail: Trail, { results, answers, withoutKey }: Sto
   };
   return {
     trail,
-    broken: () => firstBroken(trail.failure.kind === 'liveness' ? proofs.answers : proofs.results, trail),
+    broken: () => firstBroken(trail.question.kind === 'hang' ? proofs.answers : proofs.results, trail),
     isToldBesideMistake: () => true,
     isOwnFault: (named) => isOwnFault(trail, named),
     touchesOf: () => touchesOfKey(trail),
@@ -45,8 +46,8 @@ export function isPassedOn({ run, operation, answer }: Trail): boolean {
  * neither has a step whose state may have been spoiled by a restore or by a move of its shard.
  */
 function isOwnFault(trail: Trail, { event, index, client }: KeyEvent): boolean {
-  const { run, failure, answer, holdings, marks, operation } = trail;
-  if (failure.kind === 'liveness' || operation?.method === 'acquire') return false;
+  const { run, question, answer, holdings, marks, operation } = trail;
+  if (question.kind === 'hang' || operation?.method === 'acquire') return false;
   // A clerk that returns what a server has replied is right.
   if (operation?.end === event && operation.method !== 'release' && isPassedOn(trail)) return false;
   // A retry is rightly in the log twice, and of two reads that disagree, either may be right.
@@ -74,12 +75,12 @@ function isOwnFault(trail: Trail, { event, index, client }: KeyEvent): boolean {
 }
 
 /** The variables that hold a configuration, or else each copy of the request that has failed. */
-function historyIn({ run, failure, operation, answer, key }: Trail, code: ParsedCode): History | undefined {
+function historyIn({ run, question, operation, answer, key }: Trail, code: ParsedCode): History | undefined {
   if (operation === undefined) return undefined;
-  const { end = failure.event } = operation;
-  const list = typeof failure.subject === 'number' && answer && configsIn(code.variables.at(answer.to, end));
-  const configs = list && holdingsOf(run, code, [[...list, `[${failure.subject}]`]]);
-  if (configs) return historyOfChanges(code, `configuration ${failure.subject}`, configs);
+  const { end = question.event } = operation;
+  const list = typeof question.subject === 'number' && answer && configsIn(code.variables.at(answer.to, end));
+  const configs = list && holdingsOf(run, code, [[...list, `[${question.subject}]`]]);
+  if (configs) return historyOfChanges(code, `configuration ${question.subject}`, configs);
   const subject = key === undefined ? showOperation(run, operation) : `key ${shorten(key)}`;
   return { subject, rows: copiesOf(run, operation) };
 }

@@ -5,7 +5,8 @@ import { key2shard as olderKey2shard } from '../../sdk/shardkv.ts';
 import { key2shard } from '../../sdk/shardkv1.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { TextId } from '../../testkit/lab-test/observed-run/run-record.ts';
-import type { Facts, ToldFailure, Touch } from '../obligations/obligation.ts';
+import type { Facts } from '../obligations/obligation.ts';
+import type { Question } from '../obligations/question.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { field, operationIn, showValue } from '../record/describe-step.ts';
 import {
@@ -18,8 +19,8 @@ import {
   requestsOf,
   showRequest,
 } from '../record/requests.ts';
-import { pathsOfKey } from '../store/find-variables.ts';
-import type { HistoryRow } from './history.ts';
+import type { Row } from '../record/row.ts';
+import { pathsOfKey } from './find-variables.ts';
 import { type Holding, holdingsOf } from './holdings.ts';
 import { type Divergence, divergencesOf, replicatedVariables } from './replicas.ts';
 
@@ -53,19 +54,19 @@ export const READ = /^(get|query|read)/i;
 const CONFIG_SERVER = 'config server';
 
 /** Finds the thing that failed; undefined for a failure of Raft itself, and for the crash of a server. */
-export function trailOf(run: RecordedRun, failure: ToldFailure, code: ParsedCode | undefined): Trail | undefined {
-  if (!['safety', 'liveness', 'performance'].includes(failure.kind)) return undefined;
-  const empty: Trail = { run, failure, code, marks: [], requests: [], entries: [], holdings: [], divergences: [] };
-  const operation = failedOperation(run, failure);
+export function trailOf(run: RecordedRun, question: Question, code: ParsedCode | undefined): Trail | undefined {
+  if (question.kind === 'crash') return undefined;
+  const empty: Trail = { run, question, code, marks: [], requests: [], entries: [], holdings: [], divergences: [] };
+  const operation = failedOperation(run, question);
   if (operation !== undefined) return ofKey(empty, operation);
-  const last = run.step(failure.evidence.at(-1)?.event);
+  const last = run.step(question.evidence.at(-1)?.event);
   // Other evidence comes from an invariant of Raft.
-  if (failure.kind !== 'liveness' && last !== undefined && last.returns === undefined) return undefined;
+  if (question.kind !== 'hang' && last !== undefined && last.returns === undefined) return undefined;
   return hasService(run) ? ofKey(empty, undefined) : undefined;
 }
 
 /** The other reads that the checker names. */
-export function namedReads({ run, operation, failure: { evidence } }: Trail): Attempts[] {
+export function namedReads({ run, operation, question: { evidence } }: Trail): Attempts[] {
   return attemptsOf(run).filter(
     (each) => each !== operation && READ.test(each.method) && evidence.some(({ event }) => event === each.end),
   );
@@ -78,13 +79,13 @@ export function storedConfiguration({ run }: Trail, until: number): Request | un
   return requestsOf(run).findLast(isStored);
 }
 
-function failedOperation(run: RecordedRun, { kind, evidence }: ToldFailure): Attempts | undefined {
+function failedOperation(run: RecordedRun, { kind, evidence }: Question): Attempts | undefined {
   const ofClients = evidence.filter(({ client, node }) => client !== undefined || run.isClient(node ?? -1));
   const last = ofClients.findLast(({ role }) => role !== 'before') ?? ofClients.at(-1);
   const own = attemptsOf(run).filter(({ node }) => node === (last?.client ?? last?.node));
-  if (kind === 'liveness') return own.find(({ end }) => end === undefined) ?? pendingOf(run)[0];
+  if (kind === 'hang') return own.find(({ end }) => end === undefined) ?? pendingOf(run)[0];
   // A test judges an operation as soon as it has returned, or at its own end.
-  if (evidence.length === 0 && kind === 'safety')
+  if (evidence.length === 0 && kind === 'wrong-value')
     return attemptsOf(run).reduce<Attempts | undefined>((a, b) => ((b.end ?? 0) > (a?.end ?? 0) ? b : a), undefined);
   return own.find(({ end = Number.POSITIVE_INFINITY }) => end >= (last?.event ?? 0));
 }
@@ -150,33 +151,33 @@ function entriesOf(run: RecordedRun, key: string | undefined): Entry[] {
 const LATE_MS = 100;
 
 /** The last requests of the operation that failed, and the last moves of its shard. The history has the writes. */
-export function touchesOfKey({ run, operation, answer, requests, failure }: Trail): Touch[] {
-  const until = failure.kind === 'liveness' ? failure.event : (answer?.replied ?? failure.event);
+export function touchesOfKey({ run, operation, answer, requests, question }: Trail): Row[] {
+  const until = question.kind === 'hang' ? question.event : (answer?.replied ?? question.event);
   const isHandled = ({ err, replied }: Request) => replied !== undefined && err !== 'ErrWrongLeader';
   const moves = requests.filter(({ from, sent, replied = sent }) => !run.isClient(from) && replied <= until);
   const all = operation?.requests ?? moves.slice(moves.findLastIndex(isHandled) + 1);
   // Of an operation that has ended, the requests that a follower has turned away say nothing.
-  const own = all.filter(({ err }) => failure.kind === 'liveness' || err !== 'ErrWrongLeader');
+  const own = all.filter(({ err }) => question.kind === 'hang' || err !== 'ErrWrongLeader');
   const [tried = [], moved = []] = [own, moves.filter(isHandled)].map((each) => fatesOf(run, each).reverse());
   return [...tried.slice(0, 1), ...moved.slice(0, 3), ...tried.slice(1, 3)];
 }
 
 /** The requests of an operation as rows of a history, without those that a follower has turned away. */
-export function copiesOf(run: RecordedRun, { requests, node }: Attempts): HistoryRow[] {
+export function copiesOf(run: RecordedRun, { requests }: Attempts): Row[] {
   const heard = requests.filter(({ err }) => err !== 'ErrWrongLeader');
-  return fatesOf(run, heard).map((each) => ({ ...each, nodes: [run.step(each.event)?.node ?? node] }));
+  return fatesOf(run, heard);
 }
 
-/** One touch for all requests that have fared alike, at the last of them. */
-function fatesOf(run: RecordedRun, requests: readonly Request[]): Required<Touch>[] {
+/** One row for all requests that have fared alike, at the last of them. */
+function fatesOf(run: RecordedRun, requests: readonly Request[]): Row[] {
   const alike = groupBy(requests, ({ to, args, value, lost }) => `${to} ${args} ${value} ${lost?.what}`);
-  const touches = [...alike.values()].map((same) => {
+  const rows = [...alike.values()].map((same) => {
     const { event, text } = fateOf(run, known(same.at(-1), 'request'));
     const since = showNumber(run.step(same[0]!.sent)?.atMs ?? 0);
     const times = same.length === 1 ? '' : ` (${showNumber(same.length)} times since ${since} ms)`;
-    return { event, text: text + times, topic: 'request' as const };
+    return { event, node: run.step(event)?.node ?? same[0]!.from, text: text + times, topic: 'request' as const };
   });
-  return touches.sort((a, b) => a.event - b.event);
+  return rows.sort((a, b) => a.event - b.event);
 }
 
 function fateOf(run: RecordedRun, request: Request): { event: number; text: string } {

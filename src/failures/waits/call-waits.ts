@@ -1,12 +1,13 @@
 import { showNumber } from '../../base/show-number.ts';
 import { type Action, describeAction } from '../../testkit/lab-test/actions/action.ts';
-import type { Evidence } from '../../testkit/lab-test/failure.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedMessage, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
+import type { KeyEvent } from '../obligations/key-event.ts';
 import { showCall, showOperation } from '../record/describe-step.ts';
 import { exitsOf } from '../record/exits.ts';
 import { groupOf } from '../record/raft-calls.ts';
 import { type Attempts, attemptsOf, groupName, pendingOf } from '../record/requests.ts';
+import { msAt, timeOf } from '../record/row.ts';
 import type { Criterion } from '../slice/focus.ts';
 import { configurationIn } from '../store/shard-groups.ts';
 import {
@@ -18,7 +19,7 @@ import {
   receiverOf,
   seriesOf,
 } from './exchange.ts';
-import { eventBeforeEnd, lastEventOf, lastFault, msAt, PATIENCE_MS, type Series, timeOf, type Wait } from './wait.ts';
+import { eventBeforeEnd, lastEventOf, lastFault, PATIENCE_MS, type Series, type Wait } from './wait.ts';
 
 /** The course allows a second after a partition has healed, and the old leader hears of the new term with a heartbeat. */
 const DEPOSED_MS = 750;
@@ -181,7 +182,7 @@ function stillStands(run: RecordedRun, refused: Series['last'], all: readonly Se
 }
 
 /** The exchange for which a run was stopped. The failure names the step of its last reply. */
-export function repeatWaits(run: RecordedRun, [named]: readonly Evidence[]): Wait[] {
+export function repeatWaits(run: RecordedRun, [named]: readonly KeyEvent[]): Wait[] {
   const step = run.step(named?.event);
   const last = step && run.messageOf(step);
   if (last === undefined) return [];
@@ -210,7 +211,7 @@ function endedWaits(run: RecordedRun): Wait[] {
 }
 
 /** The statement that made a value which the test could not use: the result of a call, or else an ApplyMsg. */
-export function ignoredValueWaits(run: RecordedRun, [named]: readonly Evidence[]): Wait[] {
+export function ignoredValueWaits(run: RecordedRun, [named]: readonly KeyEvent[]): Wait[] {
   const { node, event, call } = run.step(named?.event) ?? {};
   if (node !== undefined && event !== undefined && call !== undefined) {
     const text = `returns the index that the test waits for from ${run.method(call.method)}()`;

@@ -6,10 +6,11 @@ import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-r
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { nameOf } from '../record/describe-step.ts';
 import { candidaciesIn, type RaftCall, raftCalls, understands } from '../record/raft-calls.ts';
+import { msAt, timeOf } from '../record/row.ts';
 import { SlicedRun } from '../slice/sliced-run.ts';
 import { describeSeries, lastEnded, reactionTo, receiverOf, seriesOf } from './exchange.ts';
 import { type Group, liveGroups, notSending, TIMEOUT_MS_MAX } from './live-groups.ts';
-import { eventBeforeEnd, msAt, PATIENCE_MS, timeOf, type Wait } from './wait.ts';
+import { eventBeforeEnd, PATIENCE_MS, type Wait } from './wait.ts';
 
 const WINNING = { effect: 'role', field: 'isLeader', isUnchecked: true } as const;
 /** Heartbeats come more often than this. */

@@ -4,9 +4,10 @@ import { showNumber, showTimes } from '../../base/show-number.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedMessage, RecordedStep, TextId } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { field, nameOf, shorten, showValue } from '../record/describe-step.ts';
+import { timeOf } from '../record/row.ts';
 import type { Criterion } from '../slice/focus.ts';
 import { configurationIn } from '../store/shard-groups.ts';
-import { ENDS, eventBeforeEnd, PATIENCE_MS, type Series, timeOf, type Wait } from './wait.ts';
+import { ENDS, eventBeforeEnd, PATIENCE_MS, type Series, type Wait } from './wait.ts';
 
 type End = Series['end'];
 

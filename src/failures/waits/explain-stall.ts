@@ -1,11 +1,12 @@
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
-import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
-import { hasOwnPlace, type RunFailure } from '../../testkit/lab-test/test-run.ts';
+import { hasOwnPlace } from '../../testkit/lab-test/test-run.ts';
+import type { Facts } from '../obligations/obligation.ts';
+import type { Question } from '../obligations/question.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
 import { groupName, requestsOf } from '../record/requests.ts';
 import { stateAt } from '../record/saved-state.ts';
-import { callWaits, ignoredValueWaits, isHeard, pendingCalls, repeatWaits, serverWaits } from './call-waits.ts';
+import { callWaits, ignoredValueWaits, isHeard, pendingCalls, serverWaits } from './call-waits.ts';
 import { needlessElections } from './election-waits.ts';
 import { type Group, liveGroups, reachedAt } from './live-groups.ts';
 import { raftWaits } from './raft-waits.ts';
@@ -19,25 +20,21 @@ const GROUPS_MAX = 3;
 const END = Number.POSITIVE_INFINITY;
 
 /**
- * Explains what never happened in a run that hangs: who waits for what.
- * Empty for any other failure, and for one that names its own place.
+ * Explains what never happened in a run that hangs: who waits for what. Empty for a failure that names its own place.
  *
  * @param ofLabs finds the waits that only a lab knows. They come last.
  */
-export function explainStall(
-  run: RecordedRun,
-  code: ParsedCode | undefined,
-  failure: Pick<RunFailure, 'kind' | 'stack' | 'holds' | 'cause' | 'evidence'>,
-  ofLabs: FindWaits,
-): Wait[] {
-  const { kind, cause, evidence } = failure;
-  if (cause === 'repeats') return repeatWaits(run, evidence);
-  // A test may conclude from an operation which never returns that data was lost.
-  const isAbout = ({ node, event }: RecordedStep) =>
-    evidence.some((each) => each.client === node && each.event > event);
-  const isHang = kind === 'liveness' || (kind === 'safety' && pendingCalls(run).some(isAbout));
-  if (!isHang || hasOwnPlace(failure) || speaksMaelstrom(run)) return [];
+export function explainStall({ run, code, question }: Facts, ofLabs: FindWaits): Wait[] {
+  const { cause, evidence } = question;
+  if (hasOwnPlace(question) || speaksMaelstrom(run)) return [];
   return cause === 'ignored-value' ? ignoredValueWaits(run, evidence) : waitsOf(run, code, evidence, ofLabs);
+}
+
+/** A test may conclude from an operation which never returns that data was lost. */
+export function isAboutPendingCall({ run, question: { evidence } }: Facts): boolean {
+  return pendingCalls(run).some(({ node, event }) =>
+    evidence.some((each) => each.client === node && each.event > event),
+  );
 }
 
 function asOfRaft(wait: Wait): Wait {
@@ -48,7 +45,7 @@ function asOfRaft(wait: Wait): Wait {
 function waitsOf(
   run: RecordedRun,
   code: ParsedCode | undefined,
-  evidence: RunFailure['evidence'],
+  evidence: Question['evidence'],
   ofLabs: FindWaits,
 ): Wait[] {
   const pending = pendingCalls(run);

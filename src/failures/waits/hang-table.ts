@@ -1,44 +1,42 @@
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
-import type { FactTable, TableRow } from '../../testkit/lab-test/root-cause.ts';
-import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
+import type { Question } from '../obligations/question.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { showOperation } from '../record/describe-step.ts';
 import { groupName } from '../record/requests.ts';
+import type { Row } from '../record/row.ts';
+import { timeOf } from '../record/row.ts';
+import type { Table } from '../record/table.ts';
+import { TABLE_ROWS_MAX } from '../record/table.ts';
 import { configurationIn, onlyAsks, serverGroupsOf } from '../store/shard-groups.ts';
 import { shardStateOf, shardVariablesOf } from '../store/shard-states.ts';
 import type { Trail } from '../trail/trail.ts';
 import { serverWaits } from './call-waits.ts';
 import { describeSeries } from './exchange.ts';
-import { lastEventOf, lastFault, type Series, timeOf, type Wait } from './wait.ts';
+import { lastEventOf, lastFault, type Series, type Wait } from './wait.ts';
 
 const OTHERS_MAX = 2;
 const END = Number.POSITIVE_INFINITY;
 
-type Fault = NonNullable<RunFailure['faultsInForce']>[number];
+type Fault = NonNullable<Question['faultsInForce']>[number];
 const NO_FAULT: Fault = { text: 'none in force', nodes: [] };
 
 /**
  * The waits of a service as its waiting client sees them: its last RPCs with the servers that have answered, the faults in force,
  * and the state of the server whose answer keeps it waiting. Undefined unless a client's call hangs.
  */
-export function hangTableOf(
-  { run, key, marks }: Trail,
-  code: ParsedCode | undefined,
-  failure: RunFailure,
-  waits: readonly Wait[],
-): (Omit<FactTable, 'position'> & { showsFailure: boolean }) | undefined {
+export function hangTableOf({ run, code, question, key, marks }: Trail, waits: readonly Wait[]): Table | undefined {
   const { step, series = [] } = waits.find(({ call, node }) => call && onlyAsks(run, node))?.call ?? {};
   if (step?.call === undefined) return undefined;
   const shard = key === undefined ? undefined : marks[1]?.slice(1, -1);
-  const ofSeries = (each: Series): TableRow => {
+  const ofSeries = (each: Series): Row => {
     const { sent, returned, failed, value } = each.last;
     const owner = configurationIn(run.value(value))?.owners[Number(shard)];
     const text = describeSeries(run, [each]) + (owner === undefined ? '' : `; it gives shard ${shard} to gid ${owner}`);
-    return { event: returned ?? failed ?? sent, who: run.name(step.node), text };
+    return { event: returned ?? failed ?? sent, node: step.node, text };
   };
-  const ofServer = (node: number): TableRow => ({
+  const ofServer = (node: number): Row => ({
     event: lastEventOf(run, node),
-    who: run.name(node),
+    node,
     text: [statusOf(run, node), code && shardStateOf(run, code, node)].filter(Boolean).join('; '),
   });
 
@@ -46,21 +44,19 @@ export function hangTableOf(
   const answering = first === undefined || first.end === 'lost' ? [] : [first.last.to];
   const ofRaft = waits.filter(({ isOfRaft }) => isOfRaft);
   const others = [...(ofRaft.length > 0 ? ofRaft : serverWaits(run).slice(0, 1)), ...waits.filter(isLeftOver)];
-  const inForce = failure.faultsInForce ?? (run.record.original ? absentServers(run) : [NO_FAULT]);
+  const inForce = question.faultsInForce ?? (run.record.original ? absentServers(run) : [NO_FAULT]);
   const faults = describeFaults(inForce, [step.node, ...series.map(({ last }) => last.to)]);
   const rows = [
     ...series.map(ofSeries),
-    ...(faults === '' ? [] : [{ event: lastFault(run) || step.event, who: 'faults', text: faults }]),
+    ...(faults === '' ? [] : [{ event: lastFault(run) || step.event, node: null, text: faults }]),
     ...answering.map(ofServer),
     ...(code ? otherGroups(run, code, series) : []).map(ofServer),
-    ...others
-      .slice(0, OTHERS_MAX)
-      .map(({ node, text }) => ({ event: lastEventOf(run, node), who: run.name(node), text })),
+    ...others.slice(0, OTHERS_MAX).map(({ node, text }) => ({ event: lastEventOf(run, node), node, text })),
   ];
   const call = showOperation(run, step.call);
   const title = `${run.name(step.node)}’s ${call} of ${timeOf(run, step.event)}, still waiting at ${timeOf(run, END)}`;
-  const isNamed = failure.evidence.some(({ node, client }) => (client ?? node) === step.node);
-  return { title, rows, showsFailure: isNamed };
+  const isNamed = question.evidence.some(({ node, client }) => (client ?? node) === step.node);
+  return { title, rows: rows.slice(-TABLE_ROWS_MAX), isOfEnd: true, showsFailure: isNamed };
 }
 
 /** The faults that concern the waiting client or its servers come first. */

@@ -2,11 +2,12 @@ import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-r
 import { termIn } from '../../testkit/raft/messages/call.ts';
 import { field } from '../record/describe-step.ts';
 import { entriesField, understands } from '../record/raft-calls.ts';
+import { timeOf } from '../record/row.ts';
 import type { Criterion } from '../slice/focus.ts';
 import { electionWaits } from './election-waits.ts';
 import { describeSeries, lastEnded, reactionTo, receiverOf, seriesOf, showRequest } from './exchange.ts';
 import { type Group, lacksSnapshot, liveGroups, notSending, reachedAt, TIMEOUT_MS_MAX } from './live-groups.ts';
-import { eventBeforeEnd, lastEventOf, PATIENCE_MS, timeOf, type Wait } from './wait.ts';
+import { eventBeforeEnd, lastEventOf, PATIENCE_MS, type Wait } from './wait.ts';
 
 const END = Number.POSITIVE_INFINITY;
 

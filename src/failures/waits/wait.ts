@@ -1,9 +1,8 @@
-import { showNumber } from '../../base/show-number.ts';
 import type { Action } from '../../testkit/lab-test/actions/action.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedMessage, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { LineRole } from '../../testkit/lab-test/root-cause.ts';
-import type { KeyEvent } from '../obligations/obligation.ts';
+import type { KeyEvent } from '../obligations/key-event.ts';
 import type { Criterion } from '../slice/focus.ts';
 import type { Line } from '../slice/suspect.ts';
 
@@ -69,12 +68,4 @@ export function lastFault({ record: { faults, endMs } }: RecordedRun): number {
 export function lastEventOf({ record }: RecordedRun, node: number, until: number = Number.POSITIVE_INFINITY): number {
   const end = Math.min(until, (record.code?.fullAt ?? Number.POSITIVE_INFINITY) - 1);
   return record.steps.findLast((step) => step.node === node && step.event <= end)?.event ?? 0;
-}
-
-export function msAt(run: RecordedRun, event: number): number {
-  return event === Number.POSITIVE_INFINITY ? run.record.endMs : (run.record.steps[run.positionAt(event)]?.atMs ?? 0);
-}
-
-export function timeOf(run: RecordedRun, event: number): string {
-  return `${showNumber(msAt(run, event), 0)} ms`;
 }

@@ -3,7 +3,8 @@ import { groupsOf } from '../../base/group-by.ts';
 import type { WaitingGoroutines } from '../../harness/nodes/runtime.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedPromises } from '../../testkit/lab-test/observed-run/run-record.ts';
-import { type LinesIn, msAt, PATIENCE_MS, type SeenLine, timeOf } from './wait.ts';
+import { msAt, timeOf } from '../record/row.ts';
+import { type LinesIn, PATIENCE_MS, type SeenLine } from './wait.ts';
 
 /** Async functions with the same stack. */
 export interface WaitingFunctions extends WaitingGoroutines {

@@ -4,8 +4,9 @@ import { shownLine } from '../../base/shown-text.ts';
 import type { FullExplanation } from '../../failures/explain/explain-run.ts';
 import { keyRows, wordsOf } from '../../failures/explain/key-rows.ts';
 import { decisionIn } from '../../failures/own-code/decision.ts';
+import type { Row, Topic } from '../../failures/record/row.ts';
+import { nodesOf, whoOf } from '../../failures/record/row.ts';
 import { GUESSES_MAX, isSameLine, type Line } from '../../failures/slice/suspect.ts';
-import type { HistoryRow, Topic } from '../../failures/trail/history.ts';
 import { certaintyWords } from '../../testkit/lab-test/certainty.ts';
 import { isFirstBoot, type RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { LastMoment } from '../../testkit/lab-test/root-cause.ts';
@@ -36,7 +37,7 @@ interface TimedRow extends Omit<Paragraph, 'head'> {
   quote?: string | undefined;
   quoteRank?: Rank;
   /** Of a row of the history that has a line: that row. */
-  change?: HistoryRow | undefined;
+  change?: Row | undefined;
   topic?: Topic | undefined;
 }
 
@@ -61,7 +62,7 @@ export function eventsOf(
   options: EventOptions,
 ): { title: string; rows: Paragraph[] } & Pick<Paragraph, 'refersTo'> {
   const steps = stepsOf(full, options.name).filter(({ rank }) => options.isWhole || rank !== 'rest');
-  const isTold = ({ event, place, topic }: HistoryRow) => {
+  const isTold = ({ event, place, topic }: Row) => {
     const marked = steps.find(({ moment, mark }) => mark && moment === event);
     const isQuoted = options.quoted.some((each) => isSameLine(each, place));
     return marked !== undefined && (place === undefined || (isQuoted && topic !== undefined && marked.topic === topic));
@@ -87,7 +88,9 @@ export function eventsOf(
   });
   const legend = [...new Set(all.flatMap((row) => legendOf(row, full, options)))].join(', ');
   const titled = (words: string) => `${words}${legend && ` (${legend})`}:`;
-  const otherwise = titled(full.failure && !all.some(({ mark }) => mark) ? 'The last moments' : 'In the order of time');
+  const otherwise = titled(
+    full.question && !all.some(({ mark }) => mark) ? 'The last moments' : 'In the order of time',
+  );
   if (full.history === undefined || !options.hasSteps) return { title: otherwise, rows };
   const { subject, gist } = full.history;
   const extent = options.isWhole ? (gist ? `, in which ${shownLine(gist)}` : '') : ', in short';
@@ -114,7 +117,8 @@ function withMoments(rows: readonly TimedRow[], full: FullExplanation, options: 
     const quotes = lines.map((line) => shownLine(quoteOf(line, options.name)));
     const quote = quotes.slice(0, options.isWhole ? undefined : FRAMES_MAX).join('\n') || undefined;
     const moment = explanation.momentNear(each);
-    const change = history && full.lastMoments[at]?.write;
+    const { site } = full.lastMoments[at] ?? {};
+    const change = history?.rows.findLast((row) => site && row.event === event && row.site === site);
     const told = all.find((row) => row.moment === moment && row.who === who && row.change === change);
     if (told === undefined)
       all.push({ moment, event, atMs, who, text, quote, rank, paint: who ? undefined : 'yellow' });
@@ -143,7 +147,7 @@ function rankOfMoment(
 }
 
 function stepsOf(full: FullExplanation, name: NameLine): TimedRow[] {
-  const { explanation, history, failure } = full;
+  const { explanation, history, question } = full;
   const kinds = new Map(markedSteps(explanation).map(({ moment, kind }) => [moment, kind]));
   // The mistake most often contradicts the last step that was right.
   const lastRight = [...kinds].findLast(([, kind]) => kind === 'before')?.[0];
@@ -154,8 +158,8 @@ function stepsOf(full: FullExplanation, name: NameLine): TimedRow[] {
     const at = row.kind === 'step' && row.step.named && full.code && decisionIn(full.code, row.step)?.decided.statement;
     const named = at && row.step.named?.endsWith(`:${at.line}`) ? `  [${name(at)}]` : '';
     const crashes =
-      failure?.thrown !== undefined &&
-      moment === failure.event &&
+      question?.thrown !== undefined &&
+      moment === question.event &&
       mark === MARKS.consequence &&
       !explanation.run.record.original;
     const told = {
@@ -180,25 +184,25 @@ function stepsOf(full: FullExplanation, name: NameLine): TimedRow[] {
       row.kind === 'fault'
         ? explanation.neededFaults.includes(row)
         : row.step.prints?.some(({ level }) => level === 'note');
-    const rank = isNeeded || failure === null ? 'context' : history && !explanation.followed ? 'rest' : 'detail';
+    const rank = isNeeded || question === undefined ? 'context' : history && !explanation.followed ? 'rest' : 'detail';
     return { ...told, rank, paint: row.kind === 'fault' ? 'yellow' : undefined };
   });
 }
 
 /** Each statement is quoted once: at its last loss, or else at its last change, up to the decisive step if there is one. */
-function changesOf(full: FullExplanation, rows: readonly HistoryRow[], { name, quoted }: EventOptions): TimedRow[] {
+function changesOf(full: FullExplanation, rows: readonly Row[], { name, quoted }: EventOptions): TimedRow[] {
   const { explanation, code, suspects } = full;
   const { run, decisiveEvent } = explanation;
   const server = run.step(decisiveEvent)?.node ?? -1;
-  const weightOf = ({ isLoss, event, nodes }: HistoryRow) =>
-    (isLoss ? 4 : 0) + (event <= decisiveEvent ? 2 : 0) + Number(nodes.includes(server));
+  const weightOf = (row: Row) =>
+    (row.isLoss ? 4 : 0) + (row.event <= decisiveEvent ? 2 : 0) + Number(nodesOf(row).includes(server));
   const byWeight = rows.toSorted((a, b) => weightOf(a) - weightOf(b));
   return rows.map((row) => {
-    const { event, nodes, place, isLoss } = row;
+    const { event, laterNodes = [], place, isLoss } = row;
     const isMain = byWeight.findLast((each) => isSameLine(each.place, place)) === row;
     const isQuoted = isMain && !quoted.some((each) => isSameLine(each, place));
     const position = isQuoted ? suspects.slice(0, SUSPECTED_MAX).findIndex((each) => isSameLine(each, place)) : -1;
-    const isNear = nodes.includes(server) && !isFirstBoot(run.step(event)!);
+    const isNear = nodesOf(row).includes(server) && !isFirstBoot(run.step(event)!);
     const isReply = place === undefined && explanation.followed && run.step(event)?.replies;
     const usual = isReply || (isMain && isNear) ? 'change' : isMain || isNear ? 'context' : 'detail';
     const isTelling = position >= 0 || (isMain && isLoss);
@@ -206,18 +210,18 @@ function changesOf(full: FullExplanation, rows: readonly HistoryRow[], { name, q
       moment: event,
       event,
       atMs: run.step(event)?.atMs ?? 0,
-      who: run.name(nodes[0]!),
+      who: whoOf(run, row),
       change: place && row,
       // A row that names further nodes or its place says more than its step's own.
-      topic: nodes.length === 1 && (place === undefined || isQuoted) ? row.topic : undefined,
-      text: `${shownLine(row.text, TEXT_CHARS_MAX)}${laterNodes(run, nodes)}${place && !isQuoted ? `  [${name(place)}]` : ''}`,
+      topic: laterNodes.length === 0 && (place === undefined || isQuoted) ? row.topic : undefined,
+      text: `${shownLine(row.text, TEXT_CHARS_MAX)}${showLater(run, laterNodes)}${place && !isQuoted ? `  [${name(place)}]` : ''}`,
       quote: place && isQuoted ? `${name(place)}: ${shownLine(code?.textOf(place) ?? '')}` : undefined,
       rank: position >= 0 && position < GUESSES_MAX ? 'proof' : isTelling ? 'line' : usual,
     };
   });
 }
 
-function laterNodes(run: RecordedRun, [, ...later]: readonly number[]): string {
+function showLater(run: RecordedRun, later: readonly number[]): string {
   if (later.length === 0) return '';
   return ` (then ${later.length === 1 ? run.name(later[0]!) : `${later.length} more`})`;
 }

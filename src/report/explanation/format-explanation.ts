@@ -2,13 +2,13 @@ import chalk from 'chalk';
 import { fitScreen, type Paragraph, type Rank, type Screen } from '../../base/fit-screen.ts';
 import { withQuotes } from '../../base/packed-text.ts';
 import { shownLine, shownText } from '../../base/shown-text.ts';
-import type { ShownCode } from '../../failures/explain/shown-code.ts';
+import type { ShownCode } from '../../failures/root-cause/shown-code.ts';
 import type { Guess } from '../../failures/slice/suspect.ts';
 import { certaintyWords } from '../../testkit/lab-test/certainty.ts';
 import { besideHeadline } from '../../testkit/lab-test/headline-of.ts';
 import { witnessLines } from '../../testkit/lab-test/observations/specifications.ts';
 import { wasStopped } from '../../testkit/lab-test/only-repeats.ts';
-import { type RunFailure, TEST_PASSES } from '../../testkit/lab-test/test-run.ts';
+import { type RunFailure, TEST_PASSES, thrownIn } from '../../testkit/lab-test/test-run.ts';
 import { raisedAt, showScenarioLine } from '../../testkit/lab-test/user-scenario.ts';
 import { type Hint, hintText, worded } from '../../testkit/lab-test/worded.ts';
 import type { CodeParagraph } from '../excerpt-paragraphs.ts';
@@ -155,7 +155,7 @@ function verdictOf({ failure, passes, hints = [], isPlanted }: Verdict, story: S
   const specific = hintText(hints.filter(({ isGeneral }) => !isGeneral));
   const isTold = wasStopped({ failure }) && story.stall !== undefined;
   // The message of a crash has the error, unless that is long or has remarks.
-  const isCrash = failure.thrown !== undefined && actual.length <= message.length;
+  const isCrash = thrownIn(failure) !== undefined && actual.length <= message.length;
   const wanted = row('expected', expected, isCrash || isTold ? 'rest' : 'context');
   return [
     ...passed,

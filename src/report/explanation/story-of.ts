@@ -2,19 +2,19 @@ import type { Paragraph } from '../../base/fit-screen.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import type { FullExplanation } from '../../failures/explain/explain-run.ts';
-import { hintNamesStep } from '../../failures/explain/hint-from-explanation.ts';
+import type { SeenWait } from '../../failures/explain/stall-of.ts';
+import { SourceFiles, type SourceVersion } from '../../failures/own-code/source-files.ts';
+import { pendingOf } from '../../failures/record/requests.ts';
+import { msAt, sentenceOf } from '../../failures/record/row.ts';
 import {
   type CodeOptions,
   leadingLines,
   type ShownCode,
   shownCode,
   subjectsIn,
-} from '../../failures/explain/shown-code.ts';
-import type { SeenWait } from '../../failures/explain/stall-of.ts';
-import { SourceFiles, type SourceVersion } from '../../failures/own-code/source-files.ts';
-import { pendingOf } from '../../failures/record/requests.ts';
+} from '../../failures/root-cause/shown-code.ts';
 import { isSameLine } from '../../failures/slice/suspect.ts';
-import { msAt, PATIENCE_MS, type Wait } from '../../failures/waits/wait.ts';
+import { PATIENCE_MS, type Wait } from '../../failures/waits/wait.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { LastMoment, StallFact } from '../../testkit/lab-test/root-cause.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
@@ -46,7 +46,8 @@ export function storyOf(failure: RunFailure | null, full: FullExplanation | unde
   const facts = code?.cause.stall?.map((each) => sources.withNames(each));
   const stall = code && facts && stallRows(isWhole ? facts : otherWaits(facts, code), shortNames(files));
   if (full === undefined) return { isRecorded: false, paragraphs: [], files, code, stall };
-  const namesStep = failure !== null && hintNamesStep(full.explanation, full.failure ?? failure);
+  const { besideStep, namesStep } = full.hint;
+  const marked = full.explanation.keyEvents.find(({ role }) => role === 'mistake');
   return {
     isRecorded: true,
     hasCode: full.code !== undefined,
@@ -54,9 +55,9 @@ export function storyOf(failure: RunFailure | null, full: FullExplanation | unde
     files,
     // The table of a key is an extract of its whole history.
     code: code && isWhole && full.store?.history ? { ...code, table: undefined } : code,
-    markedStep: full.explanation.keyEvents.find(({ role }) => role === 'mistake')?.text,
+    markedStep: marked && sentenceOf(full.explanation.run, marked),
     // The usual causes are guesses, which a step that was found in the run supersedes.
-    advice: { hint: full.hintBesideStep, usualCauses: namesStep ? undefined : failure?.usualCauses },
+    advice: { hint: besideStep, usualCauses: namesStep ? undefined : failure?.usualCauses },
     hintNamesStep: namesStep,
     stall,
     closerLook: closerLook(full, moments, code?.place !== undefined),
@@ -75,7 +76,7 @@ function paragraphsOf(
   const { excerpts = [], guesses = [], place, table } = shown ?? {};
   const isProved = explanation.keyEvents.some(({ role }) => role === 'mistake') || place !== undefined;
   const isMarked = ({ node, text }: Wait) =>
-    explanation.keyEvents.some((each) => each.text === `${run.name(node)} ${text}`);
+    explanation.keyEvents.some((each) => each.node === node && each.text === text);
   const waiting = waits
     .filter((each) => isWhole || !isMarked(each))
     .map(
@@ -163,14 +164,15 @@ function lastPrints({ explanation }: FullExplanation): Paragraph[] {
 
 /** A wrong or costly step is worth its statements. Otherwise the fault is in some earlier change, most often in a loss. */
 function closerLook(
-  { code, history, explanation, failure, stall, store }: FullExplanation,
+  { code, history, explanation, question, stall, store }: FullExplanation,
   moments: readonly LastMoment[],
   hasPlace: boolean,
 ): string {
   const { keyEvents, decisiveEvent, run } = explanation;
-  const crash = failure?.thrown === undefined ? undefined : run.step(failure.event);
+  const crash = question?.thrown === undefined ? undefined : run.step(question.event);
   const hasStep =
-    failure?.kind === 'performance' ||
+    question?.kind === 'cost' ||
+    question?.kind === 'complaint' ||
     keyEvents.some(({ rule, role }) => rule !== undefined && (role === 'mistake' || !crash));
   // A handler most often crashes over what it was sent.
   if (crash?.told === 'rpc' && !hasStep) return `--at ${run.causeOf(crash) ?? crash.event}`;

@@ -36,11 +36,11 @@ export function byTime(a: LogEntry, b: LogEntry): number {
 
 /** The steps that prove a failure, in the order of time. */
 export function markedSteps({ run, keyEvents, decisiveEvents }: ExplainedEvents): LogEntry[] {
-  return keyEvents.flatMap(({ event, role, text, clause = text }): LogEntry[] => {
+  return keyEvents.flatMap(({ event, role, text }): LogEntry[] => {
     const step = run.step(event);
     if (step === undefined) return [];
     const who = run.name(step.node);
     const kind = role === 'before' && decisiveEvents.includes(event) ? 'origin' : role;
-    return [{ kind, moment: event, atMs: step.atMs, who, text: shownLine(clause, MARK_CHARS_MAX) }];
+    return [{ kind, moment: event, atMs: step.atMs, who, text: shownLine(text, MARK_CHARS_MAX) }];
   });
 }

@@ -7,13 +7,13 @@ import type { KvOperation } from '../../checker/kv-history.ts';
 import { explainRun, type FullExplanation } from '../../failures/explain/explain-run.ts';
 import { type Diagnosis, ExplainedEvents } from '../../failures/explain/explained-events.ts';
 import type { HintLevel } from '../../failures/explain/hint-for.ts';
-import { type ShownCode, shownCode } from '../../failures/explain/shown-code.ts';
 import { besideStall } from '../../failures/explain/stall-of.ts';
-import { namedIn } from '../../failures/obligations/obligation.ts';
+import { namedIn } from '../../failures/obligations/key-event.ts';
 import { parseOwnCode } from '../../failures/own-code/parsed-code.ts';
 import { SourceFiles, type SourceVersion } from '../../failures/own-code/source-files.ts';
 import { type Operation, operationsOf } from '../../failures/record/operations.ts';
 import { keyOf } from '../../failures/record/writes.ts';
+import { type ShownCode, shownCode } from '../../failures/root-cause/shown-code.ts';
 import { GUESSES_MAX } from '../../failures/slice/suspect.ts';
 import { placesIn, type SourcePlace, type StackMap } from '../../runner/submission/stack-map.ts';
 import { type Json, RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
@@ -75,7 +75,7 @@ export function renderRunPage(explained: ExplainedRun): string {
   const data: RunPageData = {
     token,
     title: failure?.shortRun === undefined ? title : 'one of the test’s short runs',
-    failure: told && { ...shownFailure(told), event: (full?.failure ?? told).event },
+    failure: told && { ...shownFailure(told), event: (full?.question ?? told).event },
     ...(failure && unlistedRule(failure) && { tellsRule: true }),
     diagnosis: explanation && plainDiagnosis(explanation),
     quoted: quotedOnPage(shown),
@@ -95,7 +95,7 @@ export function renderRunPage(explained: ExplainedRun): string {
     hint: hasHint
       ? shownText(
           cause?.mistake?.rule ??
-            worded({ ...failure, ...(cause && { rootCause: cause }), hint: full?.hint ?? failure.hint }).hint,
+            worded({ ...failure, ...(cause && { rootCause: cause }), hint: full?.hint.text ?? failure.hint }).hint,
         )
       : undefined,
     ...shownFindings(run, full, { cause, files }),
@@ -151,7 +151,7 @@ function shownFailure({ stack: _stack, ...failure }: RunFailure): Omit<RunFailur
 
 /** Only the steps that the failure's checker has named. */
 function checkersDiagnosis(run: RecordedRun, { kind, evidence }: Pick<RunFailure, 'kind' | 'evidence'>): Diagnosis {
-  const keyEvents = namedIn({ evidence })
+  const keyEvents = namedIn(run, evidence)
     .filter(({ event }) => run.step(event) !== undefined)
     .sort((a, b) => a.event - b.event);
   return { isHang: kind === 'liveness', keyEvents, followed: undefined };
@@ -164,11 +164,7 @@ function byImportance({ decisiveEvent, keyEvents }: ExplainedEvents): number[] {
 
 /** Leaves out the trail, which refers to the whole run. */
 function plainDiagnosis({ isHang, keyEvents, followed }: Diagnosis): Diagnosis {
-  const shown = keyEvents.map(({ action: _, text, clause = text, ...each }) => ({
-    ...each,
-    text: shownLine(text, WAIT_CHARS_MAX),
-    clause: shownLine(clause, WAIT_CHARS_MAX),
-  }));
+  const shown = keyEvents.map(({ action: _, text, ...each }) => ({ ...each, text: shownLine(text, WAIT_CHARS_MAX) }));
   return { isHang, keyEvents: shown, followed };
 }
 

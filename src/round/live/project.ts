@@ -1,4 +1,4 @@
-import type { Explainer } from '../../failures/explain/explainer.ts';
+import type { Explainer } from '../../failures/root-cause/explainer.ts';
 import type { Cause } from '../../report/causes.ts';
 import type { ReportDocument } from '../../report/document.ts';
 import type { LoadedConfig } from '../../runner/config/load-config.ts';

@@ -3,12 +3,12 @@ import { findReference, referencePath } from '../../base/reference-path.ts';
 import { type Divergence, divergenceOf } from '../../failures/diff/divergence.ts';
 import { explainRun } from '../../failures/explain/explain-run.ts';
 import { hintsFor } from '../../failures/explain/hint-for.ts';
-import { type ShownCode, shownCode } from '../../failures/explain/shown-code.ts';
 import { SourceFiles } from '../../failures/own-code/source-files.ts';
 import { parsePrint } from '../../failures/prints/probe-plan.ts';
 import type { Replay } from '../../failures/prints/replay.ts';
 import { withPrints } from '../../failures/prints/with-prints.ts';
 import { withValues } from '../../failures/prints/with-values.ts';
+import { type ShownCode, shownCode } from '../../failures/root-cause/shown-code.ts';
 import { countFaults, formatMs } from '../../failures/shrink/describe-faults.ts';
 import { SHRINK_LIMITS } from '../../failures/shrink/limits.ts';
 import { shrink } from '../../failures/shrink/shrink.ts';
@@ -257,7 +257,8 @@ export class RunQueries {
     const { failure } = run;
     if (failure === null) return '';
     const { grid, project } = this.#tester;
-    const { hint } = (record && explainRun(record, failure, sourcesOf(recorded, project.folder))) ?? failure;
+    const full = record && explainRun(record, failure, sourcesOf(recorded, project.folder));
+    const hint = full?.hint.text ?? failure.hint;
     const results = grid.rows.flatMap(({ slots }) =>
       slots.flatMap((slot) =>
         slot.run !== undefined && isCurrent(slot) ? [{ plannedRun: plannedRunOf(slot), run: slot.run }] : [],

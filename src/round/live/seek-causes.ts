@@ -1,5 +1,5 @@
-import { addCauses } from '../../failures/explain/add-causes.ts';
-import type { Explainer } from '../../failures/explain/explainer.ts';
+import { addCauses } from '../../failures/root-cause/add-causes.ts';
+import type { Explainer } from '../../failures/root-cause/explainer.ts';
 import type { RunResult } from '../../runner/verdict/run-result.ts';
 import type { LabBuild } from './lab-build.ts';
 import { hasFailed, isCurrent, plannedRunOf, type ResultGrid, type Slot } from './result-grid.ts';

@@ -1,12 +1,12 @@
 import { printNotes } from '../../base/print-notes.ts';
 import { remembered } from '../../base/remembered.ts';
 import type { FullExplanation } from '../../failures/explain/explain-run.ts';
-import type { Explainer } from '../../failures/explain/explainer.ts';
 import { isOfSpeed, isTraceable, recordFor, replayOf } from '../../failures/explain/record-for.ts';
 import { CodeOfRun } from '../../failures/own-code/code-of-run.ts';
 import { findOwnCode } from '../../failures/own-code/find-own-code.ts';
 import { SourceFiles } from '../../failures/own-code/source-files.ts';
 import type { Replay } from '../../failures/prints/replay.ts';
+import type { Explainer } from '../../failures/root-cause/explainer.ts';
 import { type Story, storyTopic } from '../../report/explanation/format-explanation.ts';
 import type { StoryOptions } from '../../report/explanation/story-of.ts';
 import { TestRunner } from '../../runner/execution/test-runner.ts';
@@ -15,6 +15,7 @@ import type { Observed } from '../../runner/execution/worker-client.ts';
 import type { LoadedSubmission } from '../../runner/submission/loaded-submission.ts';
 import type { StackMap } from '../../runner/submission/stack-map.ts';
 import { hasRunLines } from '../../testkit/lab-test/excerpt.ts';
+import { stuckIn } from '../../testkit/lab-test/test-run.ts';
 import { loadProbed } from '../load-code.ts';
 import type { Workspace } from '../plan/workspace.ts';
 import type { ExplainOptions } from './explain-options.ts';
@@ -98,7 +99,7 @@ export class ExplainedRun {
     const { kept } = this.setting.explainer;
     if (run.realClock !== undefined) return this.#storyOf(await this.full());
     // Such a failure names its own place, and its run takes long.
-    if (failure?.stuck?.loop === 'endless') return this.#storyOf(undefined);
+    if (stuckIn(failure)?.loop === 'endless') return this.#storyOf(undefined);
     const story = kept.get<Story>(this.subject, storyTopic()) ?? (await this.#storyOf(await this.full()));
     if (!story.isRecorded) return story;
     kept.set(this.subject, storyTopic(), story);

@@ -14,7 +14,7 @@ const SIGNATURES = /^(get string|put string,string(,number)?|append string,strin
 /** The methods of the shard controllers. Any other method, such as a lock's, may write keys unseen. */
 const WRITES_NO_KEY = /^(query|join|leave|move|initConfig|initController|changeConfigTo)$/;
 
-type WrongResult = Pick<RunFailure, 'kind' | 'property' | 'evidence' | 'clientsSaw'>;
+type WrongResult = Pick<RunFailure, 'property' | 'evidence' | 'message'>;
 
 /** Checks the clerks' operations in a handout's own test, as our tests check theirs. Undefined unless the history is provably wrong. */
 export function wrongResultIn(record: RunRecord): WrongResult | undefined {
@@ -27,7 +27,7 @@ export function wrongResultIn(record: RunRecord): WrongResult | undefined {
   } catch (error) {
     if (error instanceof PropertyViolated) {
       const { message, evidence = [] } = error.details;
-      return { kind: error.property.kind, property: error.property.name, evidence, clientsSaw: message };
+      return { property: error.property.name, evidence, message };
     }
     if (!(error instanceof Inconclusive || error instanceof HistoryError)) throw error;
   }

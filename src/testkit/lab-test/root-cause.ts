@@ -13,23 +13,11 @@ export type ProvedPlace = ReportedCause['place'];
 export type StallFact = ReportedCause['stall'][number];
 export type LineRole = StallFact['lines'][number]['role'];
 
-/** Something that has happened shortly before a failure. */
-export interface LastMoment<Line = QuotedLine> {
-  /** The number that `--at` takes; absent for what is no step, such as a fault. */
-  event?: number;
-  atMs: number;
-  /** The subject of `text`; empty for a fault. */
-  who: string;
-  text: string;
-  /** The statement that has done it, and its callers. */
-  lines: Line[];
-}
+/** Something that has happened shortly before a failure. `who` is empty for a fault, and what is no step has no `event`. */
+export type LastMoment = ReportedCause['lastMoments'][number];
 
 /** The short history of a wrong value, or what the waiting client of a service sees. */
 export type FactTable = ReportedCause['table'];
-
-/** `event` is the number that `--at` takes, and `who` the subject of `text`. In a history, the time comes first. */
-export type TableRow = FactTable['rows'][number];
 
 /** The limit that an explanation has met. Only the lines of the failure's own stack may then be known. */
 export type ExplainingLimit = ReportedCause['leftOutAt'];

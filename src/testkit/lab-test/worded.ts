@@ -4,23 +4,22 @@ import type { RunRecord } from './observed-run/run-record.ts';
 import type { Remark } from './remarks.ts';
 import type { RunFailure } from './test-run.ts';
 
+const ONLY_IN_MEMORY = ['remarks', 'usualCauses', 'unsentField', 'thrown', 'stuck', 'observation', 'faultsInForce'];
+
 /**
  * A failure as people read it and as reports store it: with its remarks in `actual`, `hint` and `stack`. This is the last
  * thing that happens to a failure, so no verdict, signature or diagnosis sees a remark.
  */
 export function worded<Failure extends RunFailure>(failure: Failure): Failure {
-  const { remarks: _, usualCauses: __, ...values } = failure;
-  const { unsentField, thrown, stuck, observation, faultsInForce, ...rest } = values;
+  const kept = Object.entries(failure).filter(([field]) => !ONLY_IN_MEMORY.includes(field));
   const remarks = toldRemarks(failure);
   const textsOf = (isSummary: Remark['isSummary']) =>
     remarks.flatMap((remark) => (remark.isSummary === isSummary ? remark.text : []));
   return {
-    ...rest,
+    ...Object.fromEntries(kept),
     actual: [...textsOf(true), failure.actual, ...textsOf(undefined)].join('\n'),
     hint: hintText(hintsOf(failure)),
-    stack: withRemarks(failure)
-      .flatMap(({ stack }) => stack || [])
-      .join('\n'),
+    stack: wholeStack(failure),
     ...(failure.rootCause?.isRefuted && refuted(failure)),
   } as Failure;
 }
@@ -44,12 +43,19 @@ export function hintText(hints: readonly Hint[]): string {
   return hints.map(({ text }) => text).join('\n');
 }
 
-function toldRemarks({ remarks = [] }: RunFailure): Remark[] {
+/** The places of a failure and of its remarks. */
+export function wholeStack(failure: Pick<RunFailure, 'stack' | 'remarks'>): string {
+  return withRemarks(failure)
+    .flatMap(({ stack }) => stack || [])
+    .join('\n');
+}
+
+function toldRemarks({ remarks = [] }: Pick<RunFailure, 'remarks'>): Remark[] {
   return remarks.filter(({ isWait }) => !isWait);
 }
 
 /** A failure among its remarks, in the order in which their hints and places are shown. */
-function withRemarks(failure: RunFailure): (RunFailure | Remark)[] {
+function withRemarks<Failure extends Pick<RunFailure, 'remarks'>>(failure: Failure): (Failure | Remark)[] {
   const remarks = toldRemarks(failure);
   const leading = remarks.filter(({ isLikelyCause }) => isLikelyCause);
   return [...leading, failure, ...remarks.filter((remark) => !leading.includes(remark))];

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { sentenceOf } from '../../../src/failures/record/row.ts';
 import type { Bug } from '../../scenario/search/buggy.ts';
 import { explained } from '../../scenario/search/explained.ts';
 
@@ -10,7 +11,7 @@ async function causesOf(name: string, ...bugs: Bug[]): Promise<string> {
   const quoted = suspects.slice(0, 3).map(({ text }) => text);
   return explanation.keyEvents
     .filter(({ role, isCause }) => role === 'mistake' || isCause)
-    .map(({ role, text }) => `${role === 'mistake' ? '✗ ' : ''}${text} | ${quoted.join(' | ')}`)
+    .map((each) => `${each.role === 'mistake' ? '✗ ' : ''}${sentenceOf(explanation.run, each)} | ${quoted.join(' | ')}`)
     .join('\n');
 }
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { known } from '../../../src/base/assert.ts';
 import { firstBroken } from '../../../src/failures/obligations/obligation.ts';
+import { sentenceOf } from '../../../src/failures/record/row.ts';
 import { durability } from '../../../src/testkit/raft/contract.ts';
 import { STATE } from '../../../src/testkit/raft/lemmas/safety/state.ts';
 import { explained } from '../../scenario/search/explained.ts';
@@ -10,13 +11,14 @@ async function mistakeIn(name: string, file: string, from: string, to: string): 
   const { explanation, code, suspects } = await explained(`raft/${name}`, [{ file, from, to }], 1, {
     checks: 'strict',
   });
-  const { rule, text, site, field, variable } = known(
+  const mistake = known(
     explanation.keyEvents.find(({ role }) => role === 'mistake'),
     'mistake',
   );
+  const { rule, site, field, variable } = mistake;
   const statement = code?.statementAt(site ?? -1);
   const thing = statement ? code?.textOf(statement) : (field ?? (variable && suspects[0]?.text) ?? '');
-  return `${rule}: ${text} | ${thing}`.replace(/ \| $/, '');
+  return `${rule}: ${sentenceOf(explanation.run, mistake)} | ${thing}`.replace(/ \| $/, '');
 }
 
 const TRIMS = 'this.entries.slice(index - this.lastIncludedIndex)';
@@ -140,14 +142,7 @@ test('a snapshot that is erased after a restart is blamed on the restart that ha
 
 test('the state of a correct Raft has no damage', async () => {
   const { explanation, code } = await explained('raft/snapshots/snapshot-all-crash', []);
-  const told = {
-    kind: 'liveness',
-    property: durability.name,
-    event: 0,
-    evidence: [],
-    expected: '',
-    actual: '',
-  } as const;
+  const question = { kind: 'hang', property: durability.name, event: 0, stack: '', evidence: [] } as const;
   expect(explanation.run.record.steps.some(({ isRestart }) => isRestart)).toBe(true);
-  expect(firstBroken([STATE], { run: explanation.run, failure: told, code })).toBeUndefined();
+  expect(firstBroken([STATE], { run: explanation.run, question, code })).toBeUndefined();
 });

@@ -89,8 +89,8 @@ test('an output file with a wrong name is not called temporary', async () => {
     "env.files.write('mr-out' + number,",
   );
   const { hint } = await explained('mapreduce/crash-in-write', [named]);
-  expect(hint).toMatch(/writes mr-out\d\n/);
-  expect(hint).not.toContain('temporary');
+  expect(hint.text).toMatch(/writes mr-out\d\n/);
+  expect(hint.text).not.toContain('temporary');
 });
 
 test('a clerk is not said to have got a reply that it no longer waited for', async () => {
@@ -99,7 +99,7 @@ test('a clerk is not said to have got a reply that it no longer waited for', asy
     scenario,
     patches.map(({ file, find, replace }) => inFile(file)(find, replace)),
   );
-  expect(hint).toContain('although an earlier attempt has reached a server');
+  expect(hint.text).toContain('although an earlier attempt has reached a server');
 });
 
 test('a crash over the key `constructor` is not blamed on a write that was still going on', async () => {
@@ -124,12 +124,12 @@ test('a function keeps its name if another module has one of the same name', asy
 
 test('an empty snapshot counts as saved only if the persister stores what it is given', async () => {
   const bug = inFile('raft/server.ts')('saveState(this.encodeState())', "save(this.encodeState(), '')");
-  const { explanation, failure, folder, sources } = await explained('raft/snapshots/snapshot-install', [bug]);
+  const { explanation, question, folder, sources } = await explained('raft/snapshots/snapshot-install', [bug]);
   const rulesWith = (body: string) => {
     const texts = new Map([['persister.go', `package raft\nfunc (ps *Persister) Save(data []byte) { ${body} }\n`]]);
     const record = { ...explanation.run.record, original: {} };
     const full = explainRun(record, null, { ...sources, submission: { folder, texts } });
-    return (firstBroken(STATE, { run: full.explanation.run, code: full.code, failure }) ?? []).map(({ rule }) => rule);
+    return (firstBroken(STATE, { run: full.explanation.run, code: full.code, question }) ?? []).map(({ rule }) => rule);
   };
   expect(rulesWith('ps.data = data')).toContain('raft.durability/save-snapshot');
   expect(rulesWith('if data != nil { ps.data = data }')).not.toContain('raft.durability/save-snapshot');
@@ -151,10 +151,10 @@ test.skipIf(!hasGo())('a sentence about one goroutine does not introduce the lin
   const [, , site] = step.changes.find(([path]) => path.at(-1) === '.commitIndex');
   const { stmt } = trace.executionsIn(step).find((each) => each.stmt.func.name === 'applier');
   const { event } = step;
-  const explanation = { run, decisiveEvents: [event], keyEvents: [{ event, site, text: 'it commits' }] };
+  const explanation = { run, decisiveEvents: [event], keyEvents: [{ event, node: null, site, text: 'it commits' }] };
   const suspects = [{ file: stmt.func.file, line: stmt.line, event }];
   const passages = ofKeyEvent({
-    full: { ...full, explanation, suspects, failure: {} },
+    full: { ...full, explanation, suspects, question: {} },
     sources: run.sources,
     cause: {},
     valuesAt: () => [],

@@ -1,8 +1,10 @@
 // A step is marked as the mistake only if something links it to the failure.
+
 import { describe, expect, test } from 'vitest';
 import { accusationsIn } from '../../../src/failures/explain/accusations.ts';
-import { rootCauseOf } from '../../../src/failures/explain/root-cause-of.ts';
 import { SourceFiles } from '../../../src/failures/own-code/source-files.ts';
+import { sentenceOf } from '../../../src/failures/record/row.ts';
+import { rootCauseOf } from '../../../src/failures/root-cause/root-cause-of.ts';
 import { taskAttemptsOf } from '../../../src/labs/mapreduce/lemmas/task-attempts.ts';
 import { type Changes, changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
@@ -20,8 +22,8 @@ const [inLog, inReduce, inWorker, inCoordinator] = [
 /** The step that is marked as the mistake, and the line in the heading. */
 function blameIn(full, folder: string = full.folder): { step?: string; place?: string } {
   const { place, lines } = rootCauseOf(full.failure, new SourceFiles(folder), full);
-  const step = full.explanation.keyEvents.find(({ role }) => role === 'mistake')?.text;
-  return { step, place: place && lines[0].text };
+  const mistake = full.explanation.keyEvents.find(({ role }) => role === 'mistake');
+  return { step: mistake && sentenceOf(full.explanation.run, mistake), place: place && lines[0].text };
 }
 
 test('a log that loses its unused first element with a snapshot that empties it has no misplaced entry', async () => {

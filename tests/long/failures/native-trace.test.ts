@@ -7,6 +7,7 @@ import { packagePath } from '../../../src/base/package-path.ts';
 import { explainRun } from '../../../src/failures/explain/explain-run.ts';
 import { ProbePlan } from '../../../src/failures/prints/probe-plan.ts';
 import { withReadings } from '../../../src/failures/prints/with-readings.ts';
+import { sentenceOf } from '../../../src/failures/record/row.ts';
 import { whyNoNativeMachine } from '../../../src/languages/go/build/go-test/machines.ts';
 import { Originals } from '../../../src/languages/go/build/go-test/originals.ts';
 import { type OriginalRequest, OriginalRunner } from '../../../src/languages/go/go-test/original-runner.ts';
@@ -94,7 +95,7 @@ describe.skipIf(lacksMachine)('the trace of a native service', () => {
     const { plain, record, full } = await traced(built, top, { name: 'TestLateComplaint' });
     expect(record.runEndMs).toBe(plain.virtualMs);
     expect(record.endMs).toBeLessThan(plain.virtualMs / 10);
-    expect(full.explanation.keyEvents.map(({ text }) => text)).toMatchInlineSnapshot(`
+    expect(full.explanation.keyEvents.map((each) => sentenceOf(full.explanation.run, each))).toMatchInlineSnapshot(`
       [
         "client 0 is told that its put("lost", "1") is done",
         "kv server answers client 0’s get("lost") with """,
@@ -186,7 +187,7 @@ describe.skipIf(lacksMachine)('the trace of the processes of 2026', () => {
     expect(new Set(writes.map(({ site }) => full.code?.statementAt(site)?.file))).toEqual(
       new Set([join('src', 'kvsrv1', 'store.go')]),
     );
-    expect(full.failure?.kind).toBe('safety');
+    expect(full.question?.kind).toBe('wrong-value');
   });
 
   test('takes the readings of a replay that is only surveyed, in the steps in which a second trace has them', async () => {

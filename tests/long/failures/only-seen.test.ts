@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
+import { sentenceOf } from '../../../src/failures/record/row.ts';
 import { formatExplanation } from '../../../src/report/explanation/format-explanation.ts';
 import { storyOf } from '../../../src/report/explanation/story-of.ts';
 import { labs } from '../../cli/in-process.ts';
@@ -19,7 +20,7 @@ function explainedBug(id: string) {
 
 test('the mistake of a service gets no history of a variable of Raft', async () => {
   const full = await explainedBug('A04');
-  expect(full.hint).toContain('its replicated counter is 0 instead of 1');
+  expect(full.hint.text).toContain('its replicated counter is 0 instead of 1');
   expect(full.history?.subject ?? '').not.toMatch(/^server\./);
 });
 
@@ -27,8 +28,8 @@ test('a server is not blamed for an old value that its clerk has made up', async
   const find = "ask('Append', key, value)";
   const patches = [{ file: 'kvappend.ts', find, replace: `${find}.then(() => value)` }];
   const bug = { solution: 'typescript', test: 'kvappend/basic', patches } as const;
-  const { keyEvents = [] } = (await explanationIn(planted(bug).folder, bug))?.explanation ?? {};
-  const texts = keyEvents.map(({ role, text }) => `${role}: ${text}`).join('\n');
+  const { run, keyEvents } = (await explanationIn(planted(bug).folder, bug)).explanation;
+  const texts = keyEvents.map((each) => `${each.role}: ${sentenceOf(run, each)}`).join('\n');
   expect(texts).toMatch(/: clerk \d .*returns/);
   expect(texts).not.toMatch(/^mistake: server/m);
 });

@@ -6,6 +6,7 @@ import { known } from '../../../src/base/assert.ts';
 import { EDITION } from '../../../src/base/edition.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { explainRun } from '../../../src/failures/explain/explain-run.ts';
+import { sentenceOf } from '../../../src/failures/record/row.ts';
 import { whyNoNativeMachine } from '../../../src/languages/go/build/go-test/machines.ts';
 import { Originals } from '../../../src/languages/go/build/go-test/originals.ts';
 import { OriginalRunner } from '../../../src/languages/go/go-test/original-runner.ts';
@@ -35,7 +36,12 @@ describe.skipIf(!hasGo()).each(MACHINES)('the explanation of a handout’s own t
     const sources = { submission: { folder: top }, map: originals.stackMap(top) };
     const full = known(explainRun(record, run.failure, sources), 'explanation');
     const blamed = full.explanation.keyEvents.filter(({ role, isCause }) => role === 'mistake' || isCause);
-    return { run, record, full, blamed: blamed.map(({ rule, text }) => `${rule}: ${text}`) };
+    return {
+      run,
+      record,
+      full,
+      blamed: blamed.map((each) => `${each.rule}: ${sentenceOf(full.explanation.run, each)}`),
+    };
   }
 
   test.each(['TestFlawless', 'TestShapes', 'TestRaceAlone'])(
@@ -81,13 +87,13 @@ describe.skipIf(!hasGo()).each(MACHINES)('the explanation of a handout’s own t
 
   test('a handler that panics has not replied', async () => {
     const { run, full } = await explained('TestPanics');
-    const { told, replies } = full.explanation.run.step(full.failure?.event) ?? {};
+    const { told, replies } = full.explanation.run.step(full.question?.event) ?? {};
     expect([run.status, told, replies]).toEqual(['crashed', 'rpc', undefined]);
   });
 
   test('a deadlock is not taken for a broken rule', async () => {
     const { run, full, blamed } = await explained('TestLocksTwice');
-    expect([run.failure?.cause, full.hint, blamed]).toEqual(['deadlock', run.failure?.hint, []]);
+    expect([run.failure?.cause, full.hint.text, blamed]).toEqual(['deadlock', run.failure?.hint, []]);
   });
 
   test('a test that does not end shows where the student’s goroutines wait, and proves no place', async () => {

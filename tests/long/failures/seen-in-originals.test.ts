@@ -54,7 +54,7 @@ describe.skipIf(!hasGo()).each(MACHINES)('in a handout’s own test on the machi
     const { end, failure } = await runner.run(originals, { name, seed: 1, records: 'events' });
     const run = { record: end.record, failure, submission: { folder }, map: originals.stackMap(folder) };
     const full = explainRun(end.record, failure, run);
-    return { run, keyEvents: full.explanation.keyEvents, crash: full.explanation.run.step(full.failure.event) };
+    return { run, keyEvents: full.explanation.keyEvents, crash: full.explanation.run.step(full.question.event) };
   }
 
   test('a leader that pauses while it steps down is not accused, but one that goes on leading is', async () => {

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { known } from '../../../src/base/assert.ts';
-import { addCauses } from '../../../src/failures/explain/add-causes.ts';
-import { Explainer } from '../../../src/failures/explain/explainer.ts';
 import { Explanation } from '../../../src/failures/explain/explanation.ts';
 import { hintFromExplanation } from '../../../src/failures/explain/hint-from-explanation.ts';
 import { describeStep } from '../../../src/failures/record/describe-step.ts';
+import { addCauses } from '../../../src/failures/root-cause/add-causes.ts';
+import { Explainer } from '../../../src/failures/root-cause/explainer.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
 import { makePlan } from '../../../src/round/plan/make-plan.ts';
 import { runsOf } from '../../../src/round/plan/plan.ts';
@@ -25,7 +25,7 @@ const [timer, store] = [inFile('raft/election-timer.ts'), inFile('kvsrv/versione
 async function failureWith(name: string, ...patches: SourcePatch[]) {
   const recorded = await recordedRun(name, patches);
   const failure = known(recorded.failure ?? undefined, `failure of ${name}`);
-  return worded({ ...failure, hint: hintFromExplanation(new Explanation(recorded.run, failure), failure) });
+  return worded({ ...failure, hint: hintFromExplanation(new Explanation(recorded.run, failure), failure).text });
 }
 
 test('a group that rejects a repeated InstallShard is among the usual causes of its failure', async () => {
@@ -68,7 +68,7 @@ test('a server is not blamed for what it forgets when the test erases its disk',
   const boots = run.record.steps.filter(({ told }) => told === 'boot');
   expect(boots.length).toBeGreaterThan(3);
   expect(boots.filter(({ isRestart }) => isRestart)).toEqual([]);
-  expect(hintFromExplanation(new Explanation(run, failure), failure)).toMatchInlineSnapshot(`
+  expect(hintFromExplanation(new Explanation(run, failure), failure).text).toMatchInlineSnapshot(`
     "at 8,415 ms, server 2 also votes for server 1 in term 15
     set votedFor on every vote, including a candidate’s vote for itself; deny other candidates while it is set, and clear it only when currentTerm increases (Figure 2, RequestVote)"
   `);

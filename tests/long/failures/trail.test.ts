@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { inquiryInto } from '../../../src/failures/explain/lab-lemmas.ts';
 import { attemptsOf } from '../../../src/failures/record/requests.ts';
+import { sentenceOf } from '../../../src/failures/record/row.ts';
 import { taskAttemptsOf } from '../../../src/labs/mapreduce/lemmas/task-attempts.ts';
 import type { Evidence } from '../../../src/testkit/lab-test/failure.ts';
 import type { RecordedRun } from '../../../src/testkit/lab-test/observed-run/recorded-run.ts';
@@ -9,7 +10,7 @@ import { labs } from '../../cli/in-process.ts';
 import { buggyReference, inFile } from '../../scenario/search/buggy.ts';
 import { explained, firstScreenOf, screenOf } from '../../scenario/search/explained.ts';
 
-const WRONG = { kind: 'safety', property: 'linearizability', event: 0, expected: '', actual: '' } as const;
+const WRONG = { kind: 'wrong-value', property: 'linearizability', event: 0, stack: '' } as const;
 const reduce = inFile('mapreduce/run-reduce.ts');
 const [table, controller] = [inFile('shardkv1/shard-table.ts'), inFile('shardkv1/controller.ts')];
 const skipsMissing = reduce(
@@ -53,7 +54,9 @@ describe('a write that is lost or repeated leads to the step that has made it so
     const { scenario, patches } = labBug(id);
     const bugs = patches.map(({ file, find, replace }) => ({ file, from: find, to: replace }));
     const { explanation } = await explained(scenario, bugs);
-    return explanation.keyEvents.map(({ role, isCause, text }) => `${isCause ? 'cause' : role}: ${text}`).join('\n');
+    return explanation.keyEvents
+      .map((each) => `${each.isCause ? 'cause' : each.role}: ${sentenceOf(explanation.run, each)}`)
+      .join('\n');
   }
 
   test.each([
@@ -150,7 +153,7 @@ test.each(['mapreduce/crash-in-write', 'kvraft/snapshots/search', 'shardkv1/grou
     const all = accusations(explanation.run);
     expect(all).not.toHaveLength(0);
     for (const evidence of all) {
-      const inquiry = inquiryInto({ run: explanation.run, failure: { ...WRONG, evidence }, code });
+      const inquiry = inquiryInto({ run: explanation.run, question: { ...WRONG, evidence }, code });
       expect(inquiry && (inquiry.broken() ?? 'nothing')).toBe('nothing');
     }
   },

@@ -2,8 +2,9 @@ import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { known } from '../../../src/base/assert.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { Explanation } from '../../../src/failures/explain/explanation.ts';
-import type { KeyEvent } from '../../../src/failures/obligations/obligation.ts';
+import type { KeyEvent } from '../../../src/failures/obligations/key-event.ts';
 import type { RuleName } from '../../../src/failures/obligations/rules.ts';
+import { sentenceOf } from '../../../src/failures/record/row.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
 import { findSubmission } from '../../../src/languages/find-submission.ts';
 import { loadConfig } from '../../../src/runner/config/load-config.ts';
@@ -68,10 +69,11 @@ export async function recordedRun(
   return { run: new RecordedRun(known(observations.record, 'record')), failure: run.failure };
 }
 
-/** The mistake that the explanation of a test finds in the reference with changes. */
+/** The mistake that the explanation of a test finds in the reference with changes. Its text is a whole sentence. */
 export async function mistakeWith(name: string, patches: readonly SourcePatch[]): Promise<KeyEvent | undefined> {
   const { run, failure } = await recordedRun(name, patches);
-  return new Explanation(run, failure).keyEvents.find(({ role }) => role === 'mistake');
+  const mistake = new Explanation(run, failure).keyEvents.find(({ role }) => role === 'mistake');
+  return mistake && { ...mistake, text: sentenceOf(run, mistake) };
 }
 
 /** The same for a planted bug, in its directed test. */

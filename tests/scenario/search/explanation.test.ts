@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
-import { DETAIL, type Row } from '../../../src/failures/explain/explained-events.ts';
+import { DETAIL, type TimelineRow } from '../../../src/failures/explain/explained-events.ts';
 import { Explanation } from '../../../src/failures/explain/explanation.ts';
 import { describeStep } from '../../../src/failures/record/describe-step.ts';
+import { sentenceOf } from '../../../src/failures/record/row.ts';
 import { RecordedRun } from '../../../src/testkit/lab-test/observed-run/recorded-run.ts';
 import { RunRecorder } from '../../../src/testkit/lab-test/observed-run/run-recorder.ts';
 import type { RunFailure, TestRun } from '../../../src/testkit/lab-test/test-run.ts';
@@ -30,7 +31,7 @@ async function record(id: string, ...patches: Patch[]): Promise<{ run: TestRun; 
   return { run, recorded: new RecordedRun(recorder.recordOf(run)) };
 }
 
-function tell(run: RecordedRun, row: Row): string {
+function tell(run: RecordedRun, row: TimelineRow): string {
   const at = `${row.atMs.toFixed(1)} ms`;
   if (row.kind === 'fault') return `${at}  ${row.faults.map(({ text }) => text).join(', ')}`;
   if (row.kind === 'fold') return `${at}  … ${row.text}`;
@@ -87,7 +88,8 @@ test('a mistake that no checker sees is found in what servers save and send', as
     const bug = patches.map(({ file, find, replace }) => ({ file, from: find, to: replace }));
     const { run, recorded } = await record(scenario, ...bug);
     const { keyEvents } = new Explanation(recorded, run.failure as RunFailure);
-    found[id] = keyEvents.find(({ role, certainty }) => role === 'mistake' && certainty !== 'seen')?.text;
+    const mistake = keyEvents.find(({ role, certainty }) => role === 'mistake' && certainty !== 'seen');
+    found[id] = mistake && sentenceOf(recorded, mistake);
   }
   expect(found).toMatchInlineSnapshot(`
     {
@@ -104,7 +106,7 @@ test('a leader that repeats itself until the test gives up is told once, with th
   const { run, recorded } = await record('raft/persistence/figure-8-commit', REPEATS_ITSELF);
   expect(run.failure?.kind).toBe('liveness');
   const { keyEvents } = new Explanation(recorded, run.failure as RunFailure);
-  expect(keyEvents.map(({ role, text }) => `${role}: ${text}`)).toMatchInlineSnapshot(`
+  expect(keyEvents.map((each) => `${each.role}: ${sentenceOf(recorded, each)}`)).toMatchInlineSnapshot(`
     [
       "before: server 0 rejects AppendEntries from server 1 at index 2",
       "mistake: server 1 is rejected, and sends server 0 the same AppendEntries 3,239 times",

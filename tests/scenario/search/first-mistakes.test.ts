@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { Explanation } from '../../../src/failures/explain/explanation.ts';
 import { hintFromExplanation } from '../../../src/failures/explain/hint-from-explanation.ts';
+import { sentenceOf } from '../../../src/failures/record/row.ts';
 import { mistakeWith, recordedRun } from './broken-rules.ts';
 
 const inFile = (file: string) => (find: string, replace: string) => ({ file, find, replace });
@@ -85,10 +86,10 @@ test('a rejection that repeats is neither a mistake nor a hint if the run shows 
   expect(failure?.message).toBe('no leader was elected');
   const explanation = new Explanation(run, failure);
   expect(explanation.keyEvents.map(({ role }) => role)).not.toContain('mistake');
-  expect(explanation.keyEvents[0]?.text).toMatch(
+  expect(sentenceOf(run, explanation.keyEvents[0])).toMatch(
     /^server \d rejects RequestVote from server \d, the first of \d+ times$/,
   );
-  expect(hintFromExplanation(explanation, failure!)).toBe('');
+  expect(hintFromExplanation(explanation, failure!).text).toBe('');
 });
 
 test('a follower that rightly ignores a snapshot and rejects a false prevLogTerm is not accused', async () => {

@@ -15,11 +15,6 @@ func (rf *Raft) peek() {
 	defer rf.other.Unlock()
 	return
 }`;
-const FAILURES = {
-  crash: { kind: 'crash' },
-  deadlock: { kind: 'crash', cause: 'deadlock' },
-  'wrong result': { kind: 'safety' },
-};
 
 test.each([
   ['crash', 'panic', 4, 'fails here'],
@@ -33,6 +28,6 @@ test.each([
 ])('after a %s, the stack “%s” at line %i has the note: %s', (failure, title, line, note) => {
   const sources = sourcesOf(SOURCE, [[1, [3, 4, 5, 8, 9, 10]]]);
   const stacks = framesIn(`${title}\n    at vote (module/raft.go:${line})`).slice(1);
-  const leads = leadsOfStacks(sources.trace, stacks, { event: 1, ...FAILURES[failure] });
+  const leads = leadsOfStacks(sources.trace, stacks, 1, failure === 'crash');
   expect(findSuspects(sources, leads, { most: 1 }).map((each) => each.note)).toEqual([note]);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { proofOf } from '../../../src/failures/explain/key-events.ts';
+import { Explanation } from '../../../src/failures/explain/explanation.ts';
 import { wordsOf } from '../../../src/failures/explain/key-rows.ts';
 import { describeFaults } from '../../../src/failures/waits/hang-table.ts';
 import { RecordedRun } from '../../../src/testkit/lab-test/observed-run/recorded-run.ts';
@@ -10,7 +10,7 @@ function runWith(facts = {}) {
   return new RecordedRun({ endMs: 9, nodes, steps, texts: ['"x"'], messages: [], faults: [], stops: [], stacks: [] });
 }
 const applying = (...indices) => ({ applies: indices.map((index) => ({ index, command: 0 })) });
-const acting = (kind) => ({ keyEvent: { action: { kind }, clause: 'any words' } });
+const acting = (kind) => ({ keyEvent: { action: { kind }, text: 'any words' } });
 
 test.each([
   ['one applied entry', { step: applying(1) }, 'apply'],
@@ -34,5 +34,5 @@ test.each([
   ['its events are used up', 'event-limit', [1]],
 ])('the key events of a run without a verdict if %s', (_, cause, events) => {
   const failure = { kind: 'vacuous', cause, property: 'enough happened', event: 1, evidence: [] };
-  expect(proofOf({ run: runWith(), failure }, undefined).keyEvents.map(({ event }) => event)).toEqual(events);
+  expect(new Explanation(runWith(), failure).keyEvents.map(({ event }) => event)).toEqual(events);
 });

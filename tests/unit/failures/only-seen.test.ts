@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { lastMomentsOf } from '../../../src/failures/explain/last-moments.ts';
+import { sentenceOf } from '../../../src/failures/record/row.ts';
 import { snapshotTakenIn } from '../../../src/failures/trail/raft-variables.ts';
 import { needlessElections } from '../../../src/failures/waits/election-waits.ts';
 import { reachedAt } from '../../../src/failures/waits/live-groups.ts';
@@ -70,7 +71,7 @@ test('the last moments have the reply that has arrived last, although it was sen
     ],
   });
   const moments = lastMomentsOf({ run, keyEvents: [] }, { event: 7 }, { waits: [], linesIn: () => [] });
-  expect(moments.map(({ event, who, text }) => `#${event} ${who} ${text}`)).toEqual([
+  expect(moments.map((row) => `#${row.event} ${sentenceOf(run, row)}`)).toEqual([
     '#6 server 0 gets the reply {success: false} to AppendEntries, which server 1 sent 1,590 ms earlier',
   ]);
 });

@@ -3,10 +3,10 @@ import { applyChange, noVariables } from '../../../src/failures/own-code/variabl
 import { attemptsOf } from '../../../src/failures/record/requests.ts';
 import { carrierOf } from '../../../src/failures/store/carrier.ts';
 import { constantNames } from '../../../src/failures/store/constant-names.ts';
-import { pathsOfClerk, pathsOfKey } from '../../../src/failures/store/find-variables.ts';
 import { groupChangesOf } from '../../../src/failures/store/group-changes.ts';
 import { shortPath, showEnds } from '../../../src/failures/store/key-history.ts';
 import { describeConfigurations, describeStates, shardVariablesIn } from '../../../src/failures/store/shard-states.ts';
+import { pathsOfClerk, pathsOfKey } from '../../../src/failures/trail/find-variables.ts';
 import { holdingsOf } from '../../../src/failures/trail/holdings.ts';
 import { unlessNet } from '../../../src/harness/nodes/variables/changes.ts';
 import { endOfHangWindow } from '../../../src/testkit/lab-test/hang-window.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { failureOfOriginal } from '../../../src/failures/explain/explain-run.ts';
+import { questionOf } from '../../../src/failures/explain/question-of.ts';
 import { divergencesOf } from '../../../src/failures/trail/replicas.ts';
 import { seriesOf } from '../../../src/failures/waits/exchange.ts';
 import { RecordedRun } from '../../../src/testkit/lab-test/observed-run/recorded-run.ts';
@@ -29,16 +29,16 @@ test.each([
     'no cause of a hang if the replicas agree',
     true,
     [leads(1, 2), applies(0, 2), applies(2, 2), applies(1, 2)],
-    'liveness',
+    'hang',
   ],
-  ['the cause if the replicas differ', true, [leads(1, 2), applies(0, 2), applies(2, 2), applies(1, 3)], 'safety'],
+  ['the cause if the replicas differ', true, [leads(1, 2), applies(0, 2), applies(2, 2), applies(1, 3)], 'wrong-value'],
   [
     'the cause if the group ends without a leader',
     true,
     [0, 1].map((node) => ({ node, role: { term: 2, isLeader: false } })),
-    'safety',
+    'wrong-value',
   ],
-  ['the cause in a test of Raft', false, [leads(1, 2), applies(0, 2), applies(2, 2), applies(1, 2)], 'safety'],
+  ['the cause in a test of Raft', false, [leads(1, 2), applies(0, 2), applies(2, 2), applies(1, 2)], 'wrong-value'],
 ])('two leaders of a term are %s', (_, hasClerk, later, kind) => {
   const run = runOf(
     [
@@ -54,16 +54,17 @@ test.each([
       ...(hasClerk ? [{ from: CLERK, to: 0, method: 'KV.Get', args: 2, sent: 8 }] : []),
     ],
     [...[0, 1].map((id) => `{"term":1,"candidateId":${id},"lastLogIndex":0,"lastLogTerm":0}`), '["a"]', '["b"]'],
+    { original: { hasUnseenCalls: true } },
   );
   const hang = { kind: 'liveness', property: TEST_PASSES, evidence: [] };
-  expect(failureOfOriginal(hang, { run }).kind).toBe(kind);
+  expect(questionOf(hang, { run }).kind).toBe(kind);
 });
 
 test.each([
-  ['a hang if a call waits for a blocked handler', {}, {}, 'liveness'],
-  ['no hang if the handler only sleeps', { endsByItself: true }, {}, 'performance'],
-  ['no hang if an RPC has just ended', {}, { lastCall: { atMs: 8_900 } }, 'performance'],
-  ['no hang of Raft’s if the service is stuck', {}, { isServiceStuck: true }, 'performance'],
+  ['a hang if a call waits for a blocked handler', {}, {}, 'hang'],
+  ['no hang if the handler only sleeps', { endsByItself: true }, {}, 'complaint'],
+  ['no hang if an RPC has just ended', {}, { lastCall: { atMs: 8_900 } }, 'complaint'],
+  ['no hang of Raft’s if the service is stuck', {}, { isServiceStuck: true }, 'complaint'],
 ])('a failed check of the course’s test is %s', (_, ofHandler, original, kind) => {
   const waiting = { isOfRaft: false, stack: '', count: 1 };
   const goroutines = [
@@ -76,7 +77,7 @@ test.each([
   ];
   const run = runOf(steps, [], ['["a"]'], { original, goroutines });
   const failure = { kind: 'safety', property: TEST_PASSES, evidence: [] };
-  expect(failureOfOriginal(failure, { run, code: {} }).kind).toBe(kind);
+  expect(questionOf(failure, { run, code: {} }).kind).toBe(kind);
 });
 
 test.each([

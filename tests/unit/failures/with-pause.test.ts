@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { withStore } from '../../../src/failures/excerpts/store.ts';
-import { rootCauseOf } from '../../../src/failures/explain/root-cause-of.ts';
 import { SourceFiles } from '../../../src/failures/own-code/source-files.ts';
+import { rootCauseOf } from '../../../src/failures/root-cause/root-cause-of.ts';
 import { remark } from '../../../src/testkit/lab-test/remarks.ts';
 import { folderWith } from '../../cli/labs.ts';
 

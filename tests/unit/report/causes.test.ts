@@ -1,7 +1,7 @@
 import { Chalk } from 'chalk';
 import { expect, test } from 'vitest';
-import { rootCauseOf } from '../../../src/failures/explain/root-cause-of.ts';
 import { SourceFiles } from '../../../src/failures/own-code/source-files.ts';
+import { rootCauseOf } from '../../../src/failures/root-cause/root-cause-of.ts';
 import { causesOf } from '../../../src/report/causes.ts';
 import { github } from '../../../src/report/formats/github.ts';
 import { failureRows } from '../../../src/report/formats/list.ts';

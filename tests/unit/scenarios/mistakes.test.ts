@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { changeFiles } from '../../../bench/change-files.mjs';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { KeptExplanations } from '../../../src/failures/explain/kept-explanations.ts';
+import { KeptExplanations } from '../../../src/failures/root-cause/kept-explanations.ts';
 import { KVRAFT_ENTRY } from '../../../src/labs/kvraft/entry.ts';
 import { KVSRV_ENTRY } from '../../../src/labs/kvsrv/entry.ts';
 import { MAPREDUCE_ENTRY } from '../../../src/labs/mapreduce/entry.ts';

@@ -1,8 +1,8 @@
 import type { Ora } from 'ora';
 import { exitCodeOf } from '../../../base/errors.ts';
 import { checkOutput } from '../../../base/output-file.ts';
-import { KeptExplanations } from '../../../failures/explain/kept-explanations.ts';
 import { boundsFor, isTraceable, replayOf } from '../../../failures/explain/record-for.ts';
+import { KeptExplanations } from '../../../failures/root-cause/kept-explanations.ts';
 import { SUSPECTS_MAX } from '../../../failures/slice/suspect.ts';
 import { chooseRun } from '../../../round/choose-run.ts';
 import { explainerFor } from '../../../round/explainer-for.ts';

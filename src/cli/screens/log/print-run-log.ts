@@ -1,6 +1,6 @@
 import { groupBy } from '../../../base/group-by.ts';
-import { repetitionForLog } from '../../../failures/explain/add-causes.ts';
-import type { Explainer } from '../../../failures/explain/explainer.ts';
+import { repetitionForLog } from '../../../failures/root-cause/add-causes.ts';
+import type { Explainer } from '../../../failures/root-cause/explainer.ts';
 import type { LogView } from '../../../report/log/log-view.ts';
 import { addedEntries, byTime } from '../../../report/log/run-log.ts';
 import { LimitedExplainer } from '../../../round/limited-explainer.ts';

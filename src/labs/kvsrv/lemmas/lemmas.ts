@@ -1,4 +1,4 @@
-import type { Lemmas } from '../../../failures/obligations/lemmas.ts';
+import type { Lemmas } from '../../../failures/lemmas.ts';
 import { holderHasTakenLock, noticesOwnPut } from './lock.ts';
 import { admitsMaybe } from './maybe.ts';
 

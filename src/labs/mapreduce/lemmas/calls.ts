@@ -1,4 +1,5 @@
-import { firstOf, mistake, type Obligation } from '../../../failures/obligations/obligation.ts';
+import { mistake } from '../../../failures/obligations/key-event.ts';
+import { firstOf, type Obligation } from '../../../failures/obligations/obligation.ts';
 import type { ParsedCode } from '../../../failures/own-code/parsed-code.ts';
 import { field, nameOf, shorten } from '../../../failures/record/describe-step.ts';
 import type { Action } from '../../../testkit/lab-test/actions/action.ts';

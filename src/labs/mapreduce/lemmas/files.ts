@@ -1,13 +1,6 @@
-import {
-  cause,
-  consequence,
-  firstOf,
-  type KeyEvent,
-  mistake,
-  type Obligation,
-  seen,
-  stepsOf,
-} from '../../../failures/obligations/obligation.ts';
+import type { KeyEvent } from '../../../failures/obligations/key-event.ts';
+import { cause, consequence, mistake, seen } from '../../../failures/obligations/key-event.ts';
+import { firstOf, type Obligation, stepsOf } from '../../../failures/obligations/obligation.ts';
 import {
   type FileOperation,
   fileOperationsOf,
@@ -26,7 +19,7 @@ import { operationsOnKey } from './keys.ts';
 import { attemptAt, showReply, type TaskAttempt, taskAttemptsOf } from './task-attempts.ts';
 
 /** No other file has the name of an output file. */
-export const onlyOutputLooksLikeOutput: Obligation<FailedJob> = ({ run, failure: { subject } }) => {
+export const onlyOutputLooksLikeOutput: Obligation<FailedJob> = ({ run, question: { subject } }) => {
   const all = fileOperationsOf(run).filter(({ isChange }) => isChange);
   const isRenamed = all.some(({ operation, name }) => operation === 'rename' && name.startsWith('mr-out'));
   const isLeft = ({ name }: FileOperation) => all.findLast((each) => each.name === name)?.operation === 'write';
@@ -44,8 +37,8 @@ export const onlyOutputLooksLikeOutput: Obligation<FailedJob> = ({ run, failure:
 };
 
 /** An output file appears whole, and then stays as it is. */
-export const outputAppearsWhole: Obligation<FailedJob> = ({ run, failure }) => {
-  const named = failure.evidence.find(({ role }) => role === 'mistake');
+export const outputAppearsWhole: Obligation<FailedJob> = ({ run, question }) => {
+  const named = question.evidence.find(({ role }) => role === 'mistake');
   const change = fileOperationsOf(run).find(({ event, isChange }) => isChange && event === named?.event);
   if (named === undefined || change === undefined) return undefined;
   if (change.operation !== 'write') return [{ ...named, certainty: 'proved', effect: 'remove' }];
@@ -71,7 +64,7 @@ export const filesStayIntact: Obligation<FailedJob> = (job) => {
 };
 
 /** A spoiled file explains a crash only at a statement that handles a file, decodes one, or gives up. */
-function crashesElsewhere({ run, failure: { thrown, stack = '', event } }: FailedJob): boolean {
+function crashesElsewhere({ run, question: { thrown, stack, event } }: FailedJob): boolean {
   const [place] = thrown === undefined ? [] : placesIn(stack);
   if (place === undefined || !(run instanceof SlicedRun)) return false;
   const { trace } = run.sources;

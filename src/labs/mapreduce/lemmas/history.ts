@@ -1,4 +1,5 @@
-import { type KeyEvent, stepsOf } from '../../../failures/obligations/obligation.ts';
+import type { KeyEvent } from '../../../failures/obligations/key-event.ts';
+import { stepsOf } from '../../../failures/obligations/obligation.ts';
 import type { ParsedCode } from '../../../failures/own-code/parsed-code.ts';
 import {
   type FileOperation,
@@ -6,7 +7,8 @@ import {
   showFileOperation,
   textOf,
 } from '../../../failures/record/file-operations.ts';
-import type { History, HistoryRow } from '../../../failures/trail/history.ts';
+import type { Row } from '../../../failures/record/row.ts';
+import type { History } from '../../../failures/trail/history.ts';
 import { historyOfChanges } from '../../../failures/trail/history-of.ts';
 import { holdingsOf, pathsMarked } from '../../../failures/trail/holdings.ts';
 import type { Json } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
@@ -61,9 +63,9 @@ function ofFile(known: Known): History | undefined {
   const rows = all
     .filter(({ name }) => names.has(name))
     .map(
-      (each): HistoryRow => ({
+      (each): Row => ({
         event: each.event,
-        nodes: [each.node],
+        node: each.node,
         // No step's own row says that a write has replaced something.
         ...(each.operation === 'write' && each.destroys
           ? { text: `overwrites ${each.name}` }
@@ -76,7 +78,7 @@ function ofFile(known: Known): History | undefined {
 }
 
 /** A request for a file ends its step. Buffered bytes may be written at an unrelated statement, which is not named. */
-function lineOf({ run, code }: Known, { node, event, operation }: FileOperation): HistoryRow['place'] {
+function lineOf({ run, code }: Known, { node, event, operation }: FileOperation): Row['place'] {
   const step = stepsOf(run, node, 0, event).findLast((each) => code.ranIn(each).length > 0);
   const stmts = step ? code.ranIn(step).map(({ statement }) => code.stmtOf(statement)) : [];
   const stmt = stmts.findLast((each) => each && code.program.effectsOf(each).length > 0);

@@ -1,12 +1,7 @@
 import { cutMiddle } from '../../../base/cut-middle.ts';
-import {
-  asMistake,
-  cause,
-  firstOf,
-  type KeyEvent,
-  mistake,
-  type Obligation,
-} from '../../../failures/obligations/obligation.ts';
+import type { KeyEvent } from '../../../failures/obligations/key-event.ts';
+import { asMistake, cause, mistake } from '../../../failures/obligations/key-event.ts';
+import { firstOf, type Obligation } from '../../../failures/obligations/obligation.ts';
 import { shorten } from '../../../failures/record/describe-step.ts';
 import { type FileOperation, textOf, writesUpTo } from '../../../failures/record/file-operations.ts';
 import type { Action } from '../../../testkit/lab-test/actions/action.ts';
@@ -26,8 +21,8 @@ interface Product {
 
 /** The values of a key are counted once, and the key is reduced once. */
 export const reducesKeyOnce: Obligation<FailedJob> = (job) => {
-  const { run, failure } = job;
-  const key = shorten(failure.subject ?? null);
+  const { run, question } = job;
+  const key = shorten(question.subject ?? null);
   const reducers = reducersOf(job);
   const [first] = reducers;
   if (first === undefined) return undefined;
@@ -117,8 +112,8 @@ function reducersOf(job: FailedJob): { attempt: TaskAttempt; step: RecordedStep;
   });
 }
 
-function calls({ run, failure }: FailedJob, { observes = [] }: RecordedStep, topic: string): number {
-  return observes.filter((each) => each.topic === topic && run.value(each.value) === failure.subject).length;
+function calls({ run, question }: FailedJob, { observes = [] }: RecordedStep, topic: string): number {
+  return observes.filter((each) => each.topic === topic && run.value(each.value) === question.subject).length;
 }
 
 /** The operations on the way of the failure's key from the map tasks to the output: the reads of its files, and the readers' writes. */
@@ -145,9 +140,9 @@ const products = new WeakMap<FailedJob, Product[]>();
 function productsOf(job: FailedJob): Product[] {
   const known = products.get(job);
   if (known !== undefined) return known;
-  const { run, failure } = job;
+  const { run, question } = job;
   const letter = '[\\p{L}\\d.-]';
-  const key = String(failure.subject ?? '').replace(/[$(-+.?[-^{-}]/g, '\\$&');
+  const key = String(question.subject ?? '').replace(/[$(-+.?[-^{-}]/g, '\\$&');
   const word = new RegExp(`(?<!${letter})${key}(?!${letter})`, 'u');
   const maps = taskAttemptsOf(run).filter(({ kind }) => kind === 'map');
   const all = maps.flatMap((maker) => {

@@ -1,6 +1,9 @@
-import { type Inquiry, type Lemmas, type Trial, tryProofs } from '../../../failures/obligations/lemmas.ts';
-import { type Facts, firstBroken, type KeyEvent, type Proof } from '../../../failures/obligations/obligation.ts';
+import type { Lemmas } from '../../../failures/lemmas.ts';
+import type { KeyEvent } from '../../../failures/obligations/key-event.ts';
+import type { Trial } from '../../../failures/obligations/obligation.ts';
+import { type Facts, firstBroken, type Proof, tryProofs } from '../../../failures/obligations/obligation.ts';
 import { fileOperationsOf } from '../../../failures/record/file-operations.ts';
+import type { Inquiry } from '../../../failures/trail/inquiry.ts';
 import {
   atomicOutput,
   cleanOutput,
@@ -52,22 +55,22 @@ function inquire(facts: Facts): Inquiry | undefined {
 }
 
 function brokenIn(job: FailedJob): readonly KeyEvent[] | undefined {
-  const { property, stack } = job.failure;
+  const { property, stack } = job.question;
   // A process that crashes or gives up may have been handed the wrong task or files.
   return firstBroken([callsKnownMethods, ...(stack ? INPUT : []), ...(PROOFS[property] ?? [])], job);
 }
 
 /** The first and the last key are each taken for the one whose output is wrong. */
 function tryAll(job: FailedJob): Trial[] {
-  const { run, failure } = job;
+  const { run, question } = job;
   const keys = run.record.steps.flatMap(({ observes = [] }) =>
     observes.filter(({ topic }) => topic === 'reduce-begin'),
   );
   const ofKeys = [...keys.slice(0, 1), ...keys.slice(-1)].map(({ value }) => ({
-    ...failure,
+    ...question,
     subject: String(run.value(value)),
   }));
-  return [failure, ...ofKeys].flatMap((each) =>
-    tryProofs({ ...PROOFS, calls: [callsKnownMethods] }, { ...job, failure: each }),
+  return [question, ...ofKeys].flatMap((each) =>
+    tryProofs({ ...PROOFS, calls: [callsKnownMethods] }, { ...job, question: each }),
   );
 }

@@ -1,12 +1,6 @@
-import {
-  asMistake,
-  cause,
-  firstOf,
-  type KeyEvent,
-  mistake,
-  type Obligation,
-  stepsOf,
-} from '../../../failures/obligations/obligation.ts';
+import type { KeyEvent } from '../../../failures/obligations/key-event.ts';
+import { asMistake, cause, mistake } from '../../../failures/obligations/key-event.ts';
+import { firstOf, type Obligation, stepsOf } from '../../../failures/obligations/obligation.ts';
 import { describeDifference } from '../../../failures/own-code/variable.ts';
 import { field } from '../../../failures/record/describe-step.ts';
 import { exitsOf } from '../../../failures/record/exits.ts';
@@ -66,18 +60,18 @@ function partingFrom({ run, code }: FailedJob, event: number): Focus {
 
 /** Neither the coordinator nor a worker ends while there is work left. */
 export const endsWhenDone: Obligation<FailedJob> = (job) => {
-  const { run, failure } = job;
+  const { run, question } = job;
   const attempts = taskAttemptsOf(run);
   const coordinator = coordinatorOf(run);
   const exits = idleExitsOf(run);
-  const isHang = failure.kind === 'liveness';
+  const isHang = question.kind === 'hang';
   const isDeserted = run.record.nodes.every((_, node) => node === coordinator || !run.statusAt(node, END).isUp);
   const exit = isHang ? exits.at(-1) : exits[0];
   if (exit === undefined || (isHang && !isDeserted)) return undefined;
   const order = run.record.messages.findLast(({ from }) => from === exit.node);
   const until = order?.replied ?? exit.event;
   const open = attempts.find((attempt) => !isReported(run, attempt, until));
-  if (open === undefined && failure.property !== exitWhenFinished.name) return undefined;
+  if (open === undefined && question.property !== exitWhenFinished.name) return undefined;
   return endingOf(job, exit, open && showTask(run, open));
 };
 

@@ -1,4 +1,4 @@
-import type { Lemmas } from '../../../failures/obligations/lemmas.ts';
+import type { Lemmas } from '../../../failures/lemmas.ts';
 import { executesEveryEntry } from './submit.ts';
 
 export const lemmas: Lemmas = { store: { results: [executesEveryEntry], answers: [executesEveryEntry] } };

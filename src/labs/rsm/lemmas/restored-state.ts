@@ -1,4 +1,5 @@
-import { cause, consequence, type KeyEvent, mistake } from '../../../failures/obligations/obligation.ts';
+import type { KeyEvent } from '../../../failures/obligations/key-event.ts';
+import { cause, consequence, mistake } from '../../../failures/obligations/key-event.ts';
 import { hasDisks } from '../../../failures/record/completeness.ts';
 import { savingOf } from '../../../failures/trail/saving-of.ts';
 import type { Action } from '../../../testkit/lab-test/actions/action.ts';

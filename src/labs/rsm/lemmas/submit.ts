@@ -1,4 +1,5 @@
-import { firstOf, mistake, type Obligation, stepsOf } from '../../../failures/obligations/obligation.ts';
+import { mistake } from '../../../failures/obligations/key-event.ts';
+import { firstOf, type Obligation, stepsOf } from '../../../failures/obligations/obligation.ts';
 import type { Trail } from '../../../failures/trail/trail.ts';
 import type { Action } from '../../../testkit/lab-test/actions/action.ts';
 import { wrongRestore } from './restored-state.ts';

@@ -1,13 +1,7 @@
 import { groupBy } from '../../../base/group-by.ts';
-import {
-  cause,
-  firstOf,
-  type KeyEvent,
-  mistake,
-  type Obligation,
-  seen,
-  stepsOf,
-} from '../../../failures/obligations/obligation.ts';
+import type { KeyEvent } from '../../../failures/obligations/key-event.ts';
+import { cause, mistake, seen } from '../../../failures/obligations/key-event.ts';
+import { firstOf, type Obligation, stepsOf } from '../../../failures/obligations/obligation.ts';
 import type { ParsedCode } from '../../../failures/own-code/parsed-code.ts';
 import { describeDifference, type Variable, variableAt } from '../../../failures/own-code/variable.ts';
 import { field, showCommand } from '../../../failures/record/describe-step.ts';
@@ -34,10 +28,10 @@ interface Query {
 
 /** A configuration is computed alike on all replicas, and never changes. */
 export const configurationsAreRight: Obligation<Trail> = (trail) => {
-  const { run, code, failure } = trail;
+  const { run, code, question } = trail;
   const queries = queriesOf(run);
   const last = queries.at(-1);
-  const { subject } = failure;
+  const { subject } = question;
   if (typeof subject !== 'number' || last === undefined || code === undefined) return undefined;
   const query = queries.findLast(({ num }) => num === subject) ?? last;
   const variables = code.variables.at(query.server, query.replied);
@@ -48,7 +42,7 @@ export const configurationsAreRight: Obligation<Trail> = (trail) => {
   const holdings = holdingsOf(run, code, paths).filter(({ whole }) => whole !== undefined);
   const histories = groupBy(holdings, ({ path }) => Number(path.at(-1)?.slice(1, -1)));
   const own = histories.get(subject)?.filter(({ step }) => step.node === query.server) ?? [];
-  const isCompared = [replicaAgreement.name, immutableHistory.name].includes(failure.property);
+  const isCompared = [replicaAgreement.name, immutableHistory.name].includes(question.property);
   const found =
     laterChange(run, code, subject, own) ??
     (isCompared ? firstOf(histories, ([num, all]) => divergence(run, code, num, all)) : undefined);
@@ -63,7 +57,7 @@ export const configurationsAreRight: Obligation<Trail> = (trail) => {
     ({ node, call }) => node === last.operation.node && call < last.operation.call,
   );
   if (query === last && change?.end && change.method !== 'query' && change.call > same[0]!.step.event) return undefined;
-  const part = failure.property === membership.name ? 'groups' : 'shards';
+  const part = question.property === membership.name ? 'groups' : 'shards';
   const what: Action = applying(run, made.step, { kind: 'makes-config', num: query.num });
   return [cause(run, made.step.event, what, partIn(code, made, part))];
 };

@@ -1,4 +1,4 @@
-import type { Lemmas } from '../../../failures/obligations/lemmas.ts';
+import type { Lemmas } from '../../../failures/lemmas.ts';
 import { configurationsAreRight } from './configurations.ts';
 
 export const lemmas: Lemmas = { store: { withoutKey: [configurationsAreRight] } };

@@ -1,5 +1,6 @@
 import type { FailedRun, Wording } from '../../../runner/submission/loaded-submission.ts';
 import { NO_UNCAUGHT_ERROR, STEPS_END } from '../../../testkit/lab-test/failure.ts';
+import { thrownIn } from '../../../testkit/lab-test/test-run.ts';
 
 const PAUSE = 'time.Sleep(10 * time.Millisecond) in the loop, a channel or a sync.Cond';
 
@@ -63,7 +64,7 @@ export function advise({ status, failure }: FailedRun): { statement?: string; hi
     };
   }
   if (failure?.property === NO_UNCAUGHT_ERROR) {
-    const hint = PANICS.find(([pattern]) => pattern.test(failure.thrown ?? ''))?.[1];
+    const hint = PANICS.find(([pattern]) => pattern.test(thrownIn(failure) ?? ''))?.[1];
     return { statement: 'a server neither panics nor exits', ...(hint && { hint }) };
   }
   return {};

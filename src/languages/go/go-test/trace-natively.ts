@@ -4,6 +4,7 @@ import { wrongResultIn } from '../../../testkit/key-value/wrong-result.ts';
 import { endOfHangWindow } from '../../../testkit/lab-test/hang-window.ts';
 import { clientOperations } from '../../../testkit/lab-test/observations/queries.ts';
 import type { RunRecord } from '../../../testkit/lab-test/observed-run/run-record.ts';
+import { thrownIn } from '../../../testkit/lab-test/test-run.ts';
 import type { Originals } from '../build/go-test/originals.ts';
 import type { OriginalRun } from './judge-original.ts';
 import type { BinaryRun } from './messages.ts';
@@ -70,7 +71,7 @@ export async function traceNatively(
 
 function windowOf({ failure, end: { record } }: OriginalRun): Window | undefined {
   // A panic happens at the end, whatever has gone wrong before.
-  if (failure === null || failure.thrown !== undefined || record === undefined) return undefined;
+  if (failure === null || thrownIn(failure) !== undefined || record === undefined) return undefined;
   // A survey takes some calls within servers for the tester's. The trace will tell them apart.
   const evidence = wrongResultIn({ ...record, original: {} })?.evidence ?? [];
   if (evidence.length > 0) {

@@ -1,4 +1,5 @@
 import { groupsOf } from '../../../base/group-by.ts';
+import { raceIn } from '../../../testkit/lab-test/test-run.ts';
 import { isVaried, type PlannedRun, type RunResult } from '../../verdict/run-result.ts';
 import { ADDED_COURSE_SEEDS_MAX } from '../holds/hold-runs.ts';
 import { MAX_SEED } from '../token.ts';
@@ -160,5 +161,5 @@ function isNative({ test }: PlannedRun): boolean {
 }
 
 function failsStricterCheck({ failure, findings = [] }: RunResult): boolean {
-  return (failure !== null && failure.race === undefined) || findings.some(({ reason }) => reason === 'further check');
+  return (failure !== null && !raceIn(failure)) || findings.some(({ reason }) => reason === 'further check');
 }

@@ -1,6 +1,6 @@
 import { type LabTest, partOf } from '../../../testkit/lab-test/lab-test.ts';
 import { wasStopped } from '../../../testkit/lab-test/only-repeats.ts';
-import { endOf } from '../../../testkit/lab-test/test-run.ts';
+import { endOf, stuckIn } from '../../../testkit/lab-test/test-run.ts';
 import {
   type FinishedRun,
   failsCourse,
@@ -123,7 +123,7 @@ export class StalledTests {
   note({ test }: PlannedRun, position: number, run: RunResult): void {
     const isCostly = test.followsYear === true && isCostlyTimeout(run);
     // An endless loop is certainly a bug, and `go test` also ends at a test that hangs. Correct code may reach the CPU limit.
-    const endsPart = run.failure?.stuck?.loop !== undefined || isCostly;
+    const endsPart = stuckIn(run.failure)?.loop !== undefined || isCostly;
     const isTooSlow = run.noVerdict !== undefined && run.failure?.cause === 'cpu-limit';
     if (endsPart || isTooSlow || wasStopped(run)) this.#stalls.push({ test, position, endsPart });
   }

@@ -1,4 +1,4 @@
-import type { Lemmas } from '../../../failures/obligations/lemmas.ts';
+import type { Lemmas } from '../../../failures/lemmas.ts';
 import { freesMemory } from './memory.ts';
 import { readsThroughLog } from './reads.ts';
 import { retryKeepsNumber } from './retries.ts';

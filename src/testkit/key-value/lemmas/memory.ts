@@ -1,4 +1,5 @@
-import { cause, type Obligation } from '../../../failures/obligations/obligation.ts';
+import { cause } from '../../../failures/obligations/key-event.ts';
+import type { Obligation } from '../../../failures/obligations/obligation.ts';
 import { fieldsOf, type Variable } from '../../../failures/own-code/variable.ts';
 import { requestsOf } from '../../../failures/record/requests.ts';
 import type { Trail } from '../../../failures/trail/trail.ts';
@@ -8,10 +9,10 @@ import { showPath } from '../../../harness/nodes/variables/value.ts';
 const ENTRY_BYTES = 16;
 
 /** The single server frees its memory. The step is the last write to the largest element of its largest table, other than that of the keys. */
-export const freesMemory: Obligation<Trail> = ({ run, code, failure }) => {
+export const freesMemory: Obligation<Trail> = ({ run, code, question }) => {
   const last = requestsOf(run).at(-1);
-  if (!code || !last || failure.observed !== 'server-grows') return undefined;
-  const tables = fieldsOf(code.variables.at(last.to, failure.event))
+  if (!code || !last || question.observation?.kind !== 'server-grows') return undefined;
+  const tables = fieldsOf(code.variables.at(last.to, question.event))
     .filter(([, { parts }]) => parts?.size)
     .map(([path, table]) => ({ path, table, bytes: bytesOf(table) }))
     .sort((a, b) => b.bytes - a.bytes);

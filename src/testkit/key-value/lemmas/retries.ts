@@ -1,4 +1,5 @@
-import { firstOf, mistake, type Obligation, seen } from '../../../failures/obligations/obligation.ts';
+import { mistake, seen } from '../../../failures/obligations/key-event.ts';
+import { firstOf, type Obligation } from '../../../failures/obligations/obligation.ts';
 import { field } from '../../../failures/record/describe-step.ts';
 import { idsIn, showIds, showIdsIn } from '../../../failures/record/request-ids.ts';
 import { type Attempts, attemptsOf, type Request } from '../../../failures/record/requests.ts';
@@ -8,8 +9,8 @@ import type { Action } from '../../lab-test/actions/action.ts';
 import type { RecordedRun } from '../../lab-test/observed-run/recorded-run.ts';
 
 /** A clerk repeats a write with the numbers by which servers tell it from the clerk’s next one. */
-export const retryKeepsNumber: Obligation<Trail> = ({ run, failure, key, answer }) => {
-  if (failure.property !== exactlyOnce.name) return undefined;
+export const retryKeepsNumber: Obligation<Trail> = ({ run, question, key, answer }) => {
+  if (question.property !== exactlyOnce.name) return undefined;
   const result = String(field(run.value(answer?.value), 'value'));
   const isTwice = ({ written }: Request) => key === undefined || result.split(String(written)).length > 2;
   const operations = writesOf(run);

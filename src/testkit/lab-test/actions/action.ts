@@ -73,12 +73,6 @@ export function describeAction(seen: Action): string {
   }
 }
 
-/** An action with its words, alone and behind the name of its node. */
-export function toldOf(node: NodeName, action: Action): { action: Action; clause: string; text: string } {
-  const clause = describeAction(action);
-  return { action, clause, text: `${node} ${clause}` };
-}
-
 /** A step, a file operation or a pause in the words that every view of the record has for it. It claims nothing more. */
 export function recorded(description: string): Action {
   return { kind: 'recorded', description };

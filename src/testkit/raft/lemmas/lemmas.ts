@@ -1,4 +1,4 @@
-import type { Lemmas } from '../../../failures/obligations/lemmas.ts';
+import type { Lemmas } from '../../../failures/lemmas.ts';
 import { brokenInRaft, tryAll } from './proofs.ts';
 import { focusEvidence } from './safety/focus-evidence.ts';
 import { anyRule } from './safety/step-rules.ts';

@@ -1,11 +1,7 @@
-import { type Trial, tryProofs } from '../../../failures/obligations/lemmas.ts';
-import {
-  type Facts,
-  firstBroken,
-  type KeyEvent,
-  type Proof,
-  type ToldFailure,
-} from '../../../failures/obligations/obligation.ts';
+import type { KeyEvent } from '../../../failures/obligations/key-event.ts';
+import type { Trial } from '../../../failures/obligations/obligation.ts';
+import { type Facts, firstBroken, type Proof, tryProofs } from '../../../failures/obligations/obligation.ts';
+import type { Question } from '../../../failures/obligations/question.ts';
 import { speaksMaelstrom } from '../../../failures/record/maelstrom-steps.ts';
 import { raftGroups } from '../../../failures/record/raft-calls.ts';
 import { logIsTrimmed } from '../../contract/replicated.ts';
@@ -85,28 +81,28 @@ const RAFT: Readonly<Record<string, Proof>> = {
 };
 
 /** The lemmas of Raft on which a failure's property rests. A service waits when its Raft does. */
-function proofInRaft({ kind, property, cause }: ToldFailure): Proof {
+function proofInRaft({ kind, property, cause }: Question): Proof {
   if (cause === 'ignored-value') return [];
-  if (kind === 'vacuous') return [skipsItself, waitsBetweenElections];
+  if (kind === 'too-little' || cause === 'event-limit') return [skipsItself, waitsBetweenElections];
   if (kind === 'crash') return [logSurvivesUntilCrash];
   const own = RAFT[property] ?? [];
   // A test that runs out of time names the property that it is about, which need not be broken.
-  if (kind === 'liveness') return own === STABLE_LEADER ? [...own, ...PROGRESS] : PROGRESS;
-  return kind === 'safety' || kind === 'performance' ? own : [];
+  if (kind === 'hang') return own === STABLE_LEADER ? [...own, ...PROGRESS] : PROGRESS;
+  return kind === 'wrong-value' || kind === 'cost' ? own : [];
 }
 
 /** Walks down from a failure to the first broken rule of Raft, and from there to the state on which that step has acted. */
 export function brokenInRaft(facts: Facts): readonly KeyEvent[] | undefined {
   if (speaksMaelstrom(facts.run)) return undefined;
-  const above = firstBroken(proofInRaft(facts.failure), facts);
+  const above = firstBroken(proofInRaft(facts.question), facts);
   const found = firstBroken([STATE], { ...facts, above }) ?? above;
   return found && isSeenByClients(facts) && raftHasServed(facts) ? undefined : found;
 }
 
 /** A hang or a wrong result. A crash, a deadlock and an invariant of Raft show by themselves which layer has failed. */
-function isSeenByClients({ run, failure: { kind, property, cause, evidence } }: Facts): boolean {
-  if (kind === 'liveness') return cause !== 'deadlock';
-  if (kind !== 'safety' || property in RAFT) return false;
+function isSeenByClients({ run, question: { kind, property, cause, evidence } }: Facts): boolean {
+  if (kind === 'hang') return cause !== 'deadlock';
+  if (kind !== 'wrong-value' || property in RAFT) return false;
   return evidence.length === 0 || evidence.some(({ client, node }) => run.isClient(client ?? node ?? -1));
 }
 

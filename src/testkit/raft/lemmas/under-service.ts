@@ -25,10 +25,10 @@ const KEEPS_COMMITTING: Proof = [
  * progress. No step of Raft is then the cause of the service's failure, whichever rule it breaks.
  */
 export function raftHasServed(facts: Facts): boolean {
-  const { run, failure } = facts;
+  const { run, question } = facts;
   if (!run.hasRoles || !hasService(run)) return false;
   if (violationsIn(run).some(({ property }) => OF_ENTRIES.includes(property))) return false;
   if (!wrongSnapshots(run).next().done) return false;
-  if (failure.kind !== 'liveness') return true;
+  if (question.kind !== 'hang') return true;
   return raftWaits(run).length === 0 && firstBroken(KEEPS_COMMITTING, facts) === undefined;
 }

@@ -49,7 +49,9 @@ describe('labs explain --html', () => {
     };
     const { diagnosis } = dataIn(renderRunPage(explained as unknown as ExplainedRun));
     expect(diagnosis?.keyEvents.map(({ role }) => role)).toContain('mistake');
-    expect(diagnosis?.keyEvents).toEqual(failure?.evidence.map((each) => ({ ...each, certainty: 'seen' })));
+    expect(diagnosis?.keyEvents).toEqual(
+      failure?.evidence.map(({ clause, ...each }) => ({ ...each, text: clause, certainty: 'seen' })),
+    );
   });
 
   it('says where it cannot write', async () => {

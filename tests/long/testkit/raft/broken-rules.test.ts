@@ -16,11 +16,13 @@ test.each(['labs', 'second-raft'].flatMap((solution) => TESTS.map((name) => [sol
   async (solution, name) => {
     const { run, failure } = await recordedRun(name, [], solution);
     expect(failure).toBeNull();
-    const told = { event: 0, evidence: [], expected: '', actual: '' };
-    expect(brokenInRaft({ run, failure: { ...told, kind: 'safety', property: 'election safety' } })).toBeUndefined();
+    const told = { event: 0, evidence: [], stack: '' };
     expect(
-      brokenInRaft({ run, failure: { ...told, kind: 'safety', property: 'state machine safety' } }),
+      brokenInRaft({ run, question: { ...told, kind: 'wrong-value', property: 'election safety' } }),
     ).toBeUndefined();
-    expect(brokenInRaft({ run, failure: { ...told, kind: 'liveness', property: 'agreement' } })).toBeUndefined();
+    expect(
+      brokenInRaft({ run, question: { ...told, kind: 'wrong-value', property: 'state machine safety' } }),
+    ).toBeUndefined();
+    expect(brokenInRaft({ run, question: { ...told, kind: 'hang', property: 'agreement' } })).toBeUndefined();
   },
 );

@@ -1,6 +1,7 @@
 import { relative, sep } from 'node:path';
 import { remark } from '../../../../testkit/lab-test/remarks.ts';
 import type { RunFailure } from '../../../../testkit/lab-test/test-run.ts';
+import { thrownIn } from '../../../../testkit/lab-test/test-run.ts';
 import { calledRpc } from '../go-stack-map.ts';
 import { type Declaration, readDeclarations } from './declarations.ts';
 import { type Difference, differencesIn, isNamedIn } from './differences.ts';
@@ -46,7 +47,8 @@ export function findSuspects(program: Declared): Suspects {
  */
 export function blameSignature(program: Suspects, failure: RunFailure, hasOwnFrames: boolean): RunFailure | undefined {
   const { differences } = program;
-  const { thrown, stack } = failure;
+  const { stack } = failure;
+  const thrown = thrownIn(failure);
   const rpc = calledRpc(stack);
   const isCause = (difference: Difference) =>
     isNamedIn(thrown ?? '', difference) || (difference.part === 'results' && difference.expected.receiver === '');
@@ -57,7 +59,7 @@ export function blameSignature(program: Suspects, failure: RunFailure, hasOwnFra
     const places = [...frameOf(program, cause), ...(rpc === undefined ? [] : [stack])];
     const actual = found?.text ?? 'there is no such declaration';
     // The panic was raised in our code, and advice on it would mislead.
-    const { thrown: _, ...rest } = failure;
+    const { thrown: _, ...rest } = { ...failure, thrown };
     return {
       ...rest,
       observed: 'wrong-signature',

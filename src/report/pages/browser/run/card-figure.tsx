@@ -1,4 +1,4 @@
-import type { KeyEvent } from '../../../../failures/obligations/obligation.ts';
+import type { KeyEvent } from '../../../../failures/obligations/key-event.ts';
 import type { CodeOfRun } from '../../../../failures/own-code/code-of-run.ts';
 import { field, nameOf } from '../../../../failures/record/describe-step.ts';
 import { type LogEntry, stateAt } from '../../../../failures/record/saved-state.ts';

@@ -144,13 +144,13 @@ function HistoryRows({ page, rows }: { page: PageState; rows: History['rows'] })
   return (
     <>
       {(isWhole ? rows : short.length > 0 ? short : rows.slice(from, from + ROWS_SHOWN)).map(
-        ({ event, nodes: [node = 0, ...later], text, place }, position) => (
+        ({ event, node, laterNodes: later = [], text, place }, position) => (
           <p key={position}>
             <button type="button" class="all" title="Go to this event" onClick={() => page.select(event)}>
               {formatMoment(run.step(event)?.atMs ?? 0, page.digits)}
             </button>
             <span>
-              <b>{run.name(node)}</b> {text}
+              <b>{run.name(node ?? 0)}</b> {text}
               {later.length > 0 && ` (then ${later.map((each) => run.name(each)).join(', ')})`}
             </span>
             <code class="faint">{place && <Place {...place} data={data} />}</code>

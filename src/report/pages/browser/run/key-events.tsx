@@ -1,6 +1,7 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { summarise } from '../../../../failures/explain/summarise.ts';
-import type { KeyEvent } from '../../../../failures/obligations/obligation.ts';
+import type { KeyEvent } from '../../../../failures/obligations/key-event.ts';
+import { sentenceOf } from '../../../../failures/record/row.ts';
 import { certaintyWords } from '../../../../testkit/lab-test/certainty.ts';
 import { showScenarioLine } from '../../../../testkit/lab-test/user-scenario.ts';
 import { CardFigure } from './card-figure.tsx';
@@ -88,7 +89,7 @@ function Passed({ page: { data, run } }: { page: PageState }) {
 
 function Card({ page, keyEvent, position }: { page: PageState; keyEvent: KeyEvent; position: number }) {
   const { run, explanation, selected } = page;
-  const { event, role, text, isUnlinked } = keyEvent;
+  const { event, role, isUnlinked } = keyEvent;
   const step = run.step(event)!;
   const before = run.step(explanation.keyEvents[position - 1]?.event);
   const mistake = role === 'mistake' ? certaintyWords('step', keyEvent) : '';
@@ -102,7 +103,7 @@ function Card({ page, keyEvent, position }: { page: PageState; keyEvent: KeyEven
           {before === undefined ? null : <span>+{formatSpan(step.atMs - before.atMs)}</span>}
           {tag === '' ? null : <em>{tag}</em>}
         </span>
-        <strong>{capital(text)}</strong>
+        <strong>{capital(sentenceOf(run, keyEvent))}</strong>
         <CardFigure page={page} step={step} keyEvent={keyEvent} />
       </button>
     </li>

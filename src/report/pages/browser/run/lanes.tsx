@@ -1,6 +1,7 @@
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { lastPosition } from '../../../../base/last-position.ts';
-import type { Row, StepRow } from '../../../../failures/explain/explained-events.ts';
+import type { StepRow, TimelineRow } from '../../../../failures/explain/explained-events.ts';
+import { sentenceOf } from '../../../../failures/record/row.ts';
 import { widthOf } from './fit-name.ts';
 import { type Geometry, geometryFor } from './geometry.ts';
 import { LaneNames } from './lane-names.tsx';
@@ -84,7 +85,7 @@ export function Lanes({ page }: { page: PageState }) {
   );
 }
 
-function heightOf(row: Row, geometry: Geometry, page: PageState): number {
+function heightOf(row: TimelineRow, geometry: Geometry, page: PageState): number {
   const { isNarrow } = geometry;
   if (row.kind === 'fold') {
     if (row.isRoutine) return row.untilMs - row.atMs >= 20 ? 22 : 12;
@@ -99,7 +100,8 @@ function heightOf(row: Row, geometry: Geometry, page: PageState): number {
 
 /** The words of a key event are never cut, so its row has room for further lines. */
 function extraHeight({ keyEvent }: StepRow, { isNarrow, textWidth }: Geometry, page: PageState): number {
-  const text = page.explanation.keyEvents[keyEvent ?? -1]?.text;
+  const told = page.explanation.keyEvents[keyEvent ?? -1];
+  const text = told && sentenceOf(page.run, told);
   if (text === undefined) return 0;
   // A line that is broken between words is not full.
   const lines = Math.ceil(widthOf(text, 'bold 13px') / Math.max(60, textWidth - 60));
@@ -107,7 +109,7 @@ function extraHeight({ keyEvent }: StepRow, { isNarrow, textWidth }: Geometry, p
 }
 
 /** The upper edge of each row, and the lower edge of the last. */
-function topsOf(rows: readonly Row[], geometry: Geometry, page: PageState): number[] {
+function topsOf(rows: readonly TimelineRow[], geometry: Geometry, page: PageState): number[] {
   let top = 0;
   return [top, ...rows.map((row) => (top += heightOf(row, geometry, page)))];
 }

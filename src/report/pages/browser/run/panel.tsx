@@ -1,6 +1,7 @@
 import { showNumber } from '../../../../base/show-number.ts';
 import type { FaultRow, StepRow } from '../../../../failures/explain/explained-events.ts';
 import { describeStep } from '../../../../failures/record/describe-step.ts';
+import { sentenceOf } from '../../../../failures/record/row.ts';
 import { certaintyWords } from '../../../../testkit/lab-test/certainty.ts';
 import type { RecordedFault, RecordedStep } from '../../../../testkit/lab-test/observed-run/run-record.ts';
 import { toggle } from '../live/use-keys.ts';
@@ -53,7 +54,7 @@ function Title({ page: { run, explanation }, row }: { page: PageState; row: Step
   return (
     <strong aria-live="polite" class={keyEvent?.role ?? ''}>
       {keyEvent === undefined ? null : <i class="pin">{letterOf(explanation.keyEvents.indexOf(keyEvent))}</i>}
-      {keyEvent?.text ?? title}
+      {keyEvent ? sentenceOf(explanation.run, keyEvent) : title}
       {keyEvent?.role === 'mistake' && <small class="faint"> ({certaintyWords('step', keyEvent)})</small>}
     </strong>
   );

@@ -1,4 +1,4 @@
-import type { FaultRow, FoldRow, Row, StepRow } from '../../../../failures/explain/explained-events.ts';
+import type { FaultRow, FoldRow, StepRow, TimelineRow } from '../../../../failures/explain/explained-events.ts';
 import { describeStep } from '../../../../failures/record/describe-step.ts';
 import { Arrows } from './arrows.tsx';
 import { FaultMarks, faultWords } from './fault-marks.tsx';
@@ -12,7 +12,7 @@ import type { Trail } from './trail.ts';
 /** Printed lines that a row shows. The panel has the others. */
 export const PRINTS_SHOWN = 3;
 
-interface Props<Shown extends Row> {
+interface Props<Shown extends TimelineRow> {
   page: PageState;
   row: Shown;
   top: number;
@@ -20,7 +20,7 @@ interface Props<Shown extends Row> {
   geometry: Geometry;
 }
 
-export function RowView({ row, ...rest }: Props<Row>) {
+export function RowView({ row, ...rest }: Props<TimelineRow>) {
   if (row.kind === 'fold') return <Fold row={row} {...rest} />;
   if (row.kind === 'fault') return <Faults row={row} {...rest} />;
   return <Step row={row} {...rest} />;
@@ -120,7 +120,7 @@ function Step({ page, row, top, height, geometry }: Props<StepRow>) {
       </svg>
       <span class="text">
         <span class="what one-line">
-          <b>{name}</b> {noted ? <samp>{noted}</samp> : null} {keyEvent?.clause ?? text}
+          <b>{name}</b> {noted ? <samp>{noted}</samp> : null} {keyEvent?.text ?? text}
         </span>
       </span>
       {step.prints === undefined ? null : (

@@ -1,11 +1,5 @@
-import {
-  asCause,
-  asConsequence,
-  firstOf,
-  mistake,
-  type Obligation,
-  stepsOf,
-} from '../../../../failures/obligations/obligation.ts';
+import { asCause, asConsequence, mistake } from '../../../../failures/obligations/key-event.ts';
+import { firstOf, type Obligation, stepsOf } from '../../../../failures/obligations/obligation.ts';
 import { field } from '../../../../failures/record/describe-step.ts';
 import { callWaits, isOfServer, pendingCalls } from '../../../../failures/waits/call-waits.ts';
 import { electionWaits, needlessElections } from '../../../../failures/waits/election-waits.ts';
@@ -16,7 +10,7 @@ import { isSeenLeader, type RecordedRun } from '../../../lab-test/observed-run/r
 import type { RecordedStep } from '../../../lab-test/observed-run/run-record.ts';
 
 /** A call of a server’s own API returns. In a deadlock, it only waits for the culprit. */
-export const callsReturn: Obligation = ({ run, failure: { stack } }) => {
+export const callsReturn: Obligation = ({ run, question: { stack } }) => {
   const found = firstOf(pendingCalls(run), (step) =>
     isOfServer(step.call) ? firstMistake(run, callWaits(run, step)) : undefined,
   );
@@ -43,7 +37,7 @@ export const leaderAcceptsCommands: Obligation = ({ run }) =>
  * If there is no leader, a server starts an election, and a candidate with a majority becomes leader. A failure with a place has a
  * warning that says why RPCs are not sent.
  */
-export const electionsBegin: Obligation = ({ run, failure: { stack } }) => {
+export const electionsBegin: Obligation = ({ run, question: { stack } }) => {
   const waits = liveGroups(run).flatMap((group) => (group.leader === undefined && !stack ? electionWaits(group) : []));
   return firstMistake(run, waits.filter(isBeyondTiming));
 };

@@ -1,15 +1,7 @@
 import { groupsOf, uniqueBy } from '../../../../base/group-by.ts';
-import {
-  asCause,
-  cause,
-  endOf,
-  firstOf,
-  type KeyEvent,
-  mistake,
-  msBetween,
-  type Obligation,
-  seen,
-} from '../../../../failures/obligations/obligation.ts';
+import type { KeyEvent } from '../../../../failures/obligations/key-event.ts';
+import { asCause, cause, mistake, seen } from '../../../../failures/obligations/key-event.ts';
+import { endOf, firstOf, msBetween, type Obligation } from '../../../../failures/obligations/obligation.ts';
 import { nameOf, shorten } from '../../../../failures/record/describe-step.ts';
 import { answeredCalls, candidaciesIn, type RaftCall, raftCalls } from '../../../../failures/record/raft-calls.ts';
 import { raftVariables } from '../../../../failures/trail/raft-variables.ts';
@@ -74,7 +66,7 @@ export const adoptsTermOfReply: Obligation = ({ run }) => {
 };
 
 /** A server that accepts a request of a higher term is in that term afterwards. */
-export const adoptsTermOfRequest: Obligation = ({ run, failure }) => {
+export const adoptsTermOfRequest: Obligation = ({ run, question }) => {
   const unheeded = answeredCalls(run).filter(
     ({ to, term, replied, kind, isAccepted }) =>
       (kind !== 'vote' || isAccepted) && run.knownRoleAt(to, replied).term < term,
@@ -82,7 +74,7 @@ export const adoptsTermOfRequest: Obligation = ({ run, failure }) => {
   // A server reports its term only if no goroutine holds its lock.
   const call = unheeded.find(({ to, term }) => run.changesOf(to).every(({ role }) => role && role.term < term));
   const lasts = call && unheeded.length >= TIMES_MIN && msBetween(run, call.replied) >= TIMEOUT_MS_MIN;
-  const last = run.step(failure.event);
+  const last = run.step(question.event);
   if (!call || !(lasts || (last?.node === call.to && last.returns?.[0]?.method === 'getState'))) return undefined;
   const what: Action = {
     kind: 'ignores-term-of-request',

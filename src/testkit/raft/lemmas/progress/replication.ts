@@ -1,17 +1,7 @@
 import { groupsOf } from '../../../../base/group-by.ts';
-import {
-  asConsequence,
-  cause,
-  consequence,
-  endOf,
-  firstOf,
-  type KeyEvent,
-  mistake,
-  msBetween,
-  type Obligation,
-  seen,
-  stepsOf,
-} from '../../../../failures/obligations/obligation.ts';
+import type { KeyEvent } from '../../../../failures/obligations/key-event.ts';
+import { asConsequence, cause, consequence, mistake, seen } from '../../../../failures/obligations/key-event.ts';
+import { endOf, firstOf, msBetween, type Obligation, stepsOf } from '../../../../failures/obligations/obligation.ts';
 import {
   type AnsweredCall,
   answeredCalls,

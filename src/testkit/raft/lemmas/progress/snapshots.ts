@@ -1,4 +1,5 @@
-import { firstOf, mistake, msBetween, type Obligation, stepsOf } from '../../../../failures/obligations/obligation.ts';
+import { mistake } from '../../../../failures/obligations/key-event.ts';
+import { firstOf, msBetween, type Obligation, stepsOf } from '../../../../failures/obligations/obligation.ts';
 import { changeOf } from '../../../../failures/own-code/variable.ts';
 import { raftCalls, raftGroups, understands } from '../../../../failures/record/raft-calls.ts';
 import { raftVariables, snapshotTakenIn, valueAt } from '../../../../failures/trail/raft-variables.ts';

@@ -1,4 +1,5 @@
-import { type KeyEvent, stepsOf } from '../../../../failures/obligations/obligation.ts';
+import type { KeyEvent } from '../../../../failures/obligations/key-event.ts';
+import { stepsOf } from '../../../../failures/obligations/obligation.ts';
 import type { RecordedRun } from '../../../lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../lab-test/observed-run/run-record.ts';
 

@@ -1,4 +1,6 @@
-import { consequence, type KeyEvent, mistake, seen, stepsOf } from '../../../../failures/obligations/obligation.ts';
+import type { KeyEvent } from '../../../../failures/obligations/key-event.ts';
+import { consequence, mistake, seen } from '../../../../failures/obligations/key-event.ts';
+import { stepsOf } from '../../../../failures/obligations/obligation.ts';
 import { asValue, overlaps, type Path, type Variable, variableAt } from '../../../../failures/own-code/variable.ts';
 import { entriesField, groupOf, type RaftCall, raftCalls } from '../../../../failures/record/raft-calls.ts';
 import { numberAt, raftVariables, withVariables } from '../../../../failures/trail/raft-variables.ts';

@@ -1,4 +1,5 @@
-import type { KeyEvent, ToldFailure } from '../../../../failures/obligations/obligation.ts';
+import type { KeyEvent } from '../../../../failures/obligations/key-event.ts';
+import type { Question } from '../../../../failures/obligations/question.ts';
 import { changeOf } from '../../../../failures/own-code/variable.ts';
 import { raftCalls } from '../../../../failures/record/raft-calls.ts';
 import type { Focus } from '../../../../failures/slice/focus.ts';
@@ -8,7 +9,7 @@ import type { RecordedStep } from '../../../lab-test/observed-run/run-record.ts'
 import { applyOrder, persistBeforeReply, startContract, stateMachineSafety } from '../../contract.ts';
 
 /** A step that a checker of Raft has named, with the value in it that the checker objects to. */
-export function focusEvidence(run: RecordedRun, { property, cause, event }: ToldFailure, keyEvent: KeyEvent): KeyEvent {
+export function focusEvidence(run: RecordedRun, { property, cause, event }: Question, keyEvent: KeyEvent): KeyEvent {
   const step = run.step(keyEvent.event);
   if (step === undefined) return keyEvent;
   if (keyEvent.role === 'before') {

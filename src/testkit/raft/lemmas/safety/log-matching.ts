@@ -1,4 +1,5 @@
-import { type KeyEvent, mistake } from '../../../../failures/obligations/obligation.ts';
+import type { KeyEvent } from '../../../../failures/obligations/key-event.ts';
+import { mistake } from '../../../../failures/obligations/key-event.ts';
 import { type Path, type Variable, variableAt } from '../../../../failures/own-code/variable.ts';
 import { type AnsweredCall, answeredCalls, raftCalls } from '../../../../failures/record/raft-calls.ts';
 import { SlicedRun } from '../../../../failures/slice/sliced-run.ts';

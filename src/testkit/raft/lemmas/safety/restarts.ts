@@ -1,4 +1,5 @@
-import { cause, consequence, firstOf, mistake, stepsOf } from '../../../../failures/obligations/obligation.ts';
+import { cause, consequence, mistake } from '../../../../failures/obligations/key-event.ts';
+import { firstOf, stepsOf } from '../../../../failures/obligations/obligation.ts';
 import { overlaps, type Path, type Variable } from '../../../../failures/own-code/variable.ts';
 import { stateAt } from '../../../../failures/record/saved-state.ts';
 import { raftVariables, valueAt } from '../../../../failures/trail/raft-variables.ts';

@@ -1,11 +1,6 @@
-import {
-  asConsequence,
-  consequence,
-  type KeyEvent,
-  mistake,
-  seen,
-  stepsOf,
-} from '../../../../failures/obligations/obligation.ts';
+import type { KeyEvent } from '../../../../failures/obligations/key-event.ts';
+import { asConsequence, consequence, mistake, seen } from '../../../../failures/obligations/key-event.ts';
+import { stepsOf } from '../../../../failures/obligations/obligation.ts';
 import { fieldsOf, type Variable, variableAt } from '../../../../failures/own-code/variable.ts';
 import { hasDisks } from '../../../../failures/record/completeness.ts';
 import { type RaftCall, raftCalls } from '../../../../failures/record/raft-calls.ts';

@@ -1,13 +1,7 @@
-import {
-  asConsequence,
-  type Facts,
-  firstOf,
-  type KeyEvent,
-  mistake,
-  type Obligation,
-  seen,
-  type ToldFailure,
-} from '../../../../failures/obligations/obligation.ts';
+import type { KeyEvent } from '../../../../failures/obligations/key-event.ts';
+import { asConsequence, mistake, seen } from '../../../../failures/obligations/key-event.ts';
+import { type Facts, firstOf, type Obligation } from '../../../../failures/obligations/obligation.ts';
+import type { Question } from '../../../../failures/obligations/question.ts';
 import type { RuleName } from '../../../../failures/obligations/rules.ts';
 import { asValue, variableAt } from '../../../../failures/own-code/variable.ts';
 import { groupOf, raftCalls, raftGroups } from '../../../../failures/record/raft-calls.ts';
@@ -78,40 +72,40 @@ export const DAMAGE_SEARCHES: readonly ((run: RecordedRun) => Iterable<Damage>)[
 export const STATE: readonly Obligation[] = DAMAGE_SEARCHES.map((search) => (facts) => firstDamage(facts, search));
 
 /** The kinds of damaged state that can cause a failure. */
-function damagesOf({ kind, property, cause }: ToldFailure): readonly Damage['of'][] {
+function damagesOf({ kind, property, cause }: Question): readonly Damage['of'][] {
   if (cause !== undefined && cause !== 'deadlock') return [];
   if (OF_ELECTIONS.includes(property)) return ['election'];
   if (property === durability.name) return ['election', 'log'];
-  return kind === 'safety' || kind === 'liveness' || kind === 'crash' ? ['log'] : [];
+  return kind === 'wrong-value' || kind === 'hang' || kind === 'crash' ? ['log'] : [];
 }
 
 /** Goes back from a step that looks wrong to the step that has damaged the state on which it acted. */
 function firstDamage(
-  { run, failure, above: found = [] }: Facts,
+  { run, question, above: found = [] }: Facts,
   search: (run: RecordedRun) => Iterable<Damage>,
 ): KeyEvent[] | undefined {
-  const of = damagesOf(failure);
+  const of = damagesOf(question);
   if (raftGroups(run).length === 0 || of.length === 0) return undefined;
   // A request for votes is judged by what its sender has later, which a later damage may have put there.
   const blamed = found.find(
     ({ role, rule }) => role === 'mistake' && rule !== 'raft.election-restriction/true-vote-request',
   );
-  const shown = (blamed ? [blamed] : [...found, ...failure.evidence]).filter(({ event }) => run.step(event));
+  const shown = (blamed ? [blamed] : [...found, ...question.evidence]).filter(({ event }) => run.step(event));
   const events = shown.map(({ event }) => event);
-  const past = events.length === 0 || failure.kind === 'liveness' ? undefined : sliceOf(run, events);
+  const past = events.length === 0 || question.kind === 'hang' ? undefined : sliceOf(run, events);
   const isCause = ({ event, of: kind }: Damage) => {
     if (!of.includes(kind)) return false;
-    if (failure.kind === 'liveness' && isBystander(run, run.step(event), shown)) return false;
+    if (question.kind === 'hang' && isBystander(run, run.step(event), shown)) return false;
     // A goroutine may be held between two writes that belong together.
-    if (past?.has(event) === false || failure.holds?.some((hold) => hold.event === event)) return false;
+    if (past?.has(event) === false || question.holds?.some((hold) => hold.event === event)) return false;
     // Nothing shows that a crash comes from another server's state.
     if (blamed === undefined)
-      return failure.kind !== 'crash' || run.step(event)?.node === run.step(failure.event)?.node;
+      return question.kind !== 'crash' || run.step(event)?.node === run.step(question.event)?.node;
     const node = run.step(event)?.node ?? -1;
     const victim = run.step(blamed.event)?.node ?? -1;
     const isSymptom = blamed.rule === undefined || SYMPTOMS[kind].includes(blamed.rule);
     const isOwn = kind === 'log' ? groupOf(run, victim).includes(node) : node === victim;
-    return isSymptom && isOwn && (failure.kind === 'liveness' || event <= blamed.event);
+    return isSymptom && isOwn && (question.kind === 'hang' || event <= blamed.event);
   };
   const first = firstOf(search(run), (each) => (isCause(each) ? each : undefined));
   if (first === undefined) return undefined;

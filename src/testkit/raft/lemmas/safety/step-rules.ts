@@ -1,13 +1,7 @@
-import {
-  asCause,
-  cause,
-  consequence,
-  firstOf,
-  type KeyEvent,
-  mistake,
-  type Obligation,
-  type ToldFailure,
-} from '../../../../failures/obligations/obligation.ts';
+import type { KeyEvent } from '../../../../failures/obligations/key-event.ts';
+import { asCause, cause, consequence, mistake } from '../../../../failures/obligations/key-event.ts';
+import { firstOf, type Obligation } from '../../../../failures/obligations/obligation.ts';
+import type { Question } from '../../../../failures/obligations/question.ts';
 import { changeOf } from '../../../../failures/own-code/variable.ts';
 import { raftCalls } from '../../../../failures/record/raft-calls.ts';
 import { raftVariables } from '../../../../failures/trail/raft-variables.ts';
@@ -61,32 +55,32 @@ const DAMAGES: readonly Suspicion['rule'][] = [
 ];
 
 /** The steps in the election of the term that failed follow Figure 2. */
-export const electionRules: Obligation = ({ run, failure }) => {
-  const last = stepsShowing(run, failure).at(-1);
+export const electionRules: Obligation = ({ run, question }) => {
+  const last = stepsShowing(run, question).at(-1);
   if (last === undefined) return undefined;
   const { node, event } = last;
   const calls = raftCalls(run).filter(({ replied, sent }) => replied === event || sent === event);
   const terms = [run.statusAt(node, event).role?.term, ...calls.map(({ term }) => term)];
-  const found = pastOf(run, failure).filter(({ term = Number.NaN }) => terms.includes(term));
+  const found = pastOf(run, question).filter(({ term = Number.NaN }) => terms.includes(term));
   const first = found.find(({ isSure }) => isSure) ?? found.find((each) => each.event === event);
   // The checker has named both votes, in the same words.
-  const named = failure.evidence.find((each) => each.role === 'mistake' && each.event === first?.event);
+  const named = question.evidence.find((each) => each.role === 'mistake' && each.event === first?.event);
   const told = first && tell(run, first);
   const wrong = told?.at(-1);
   return named && first?.rule === 'raft.one-vote-per-term' && wrong?.role === 'mistake'
-    ? [{ ...wrong, ...named }]
+    ? [{ ...wrong, ...named, certainty: wrong.certainty }]
     : told;
 };
 
 /** The steps that concern the entry which was applied too early, replaced or lost follow Figures 2 and 13. */
-export const logRules: Obligation = ({ run, failure }) => {
-  const step = stepsShowing(run, failure).findLast(({ applies }) => applies !== undefined);
+export const logRules: Obligation = ({ run, question }) => {
+  const step = stepsShowing(run, question).findLast(({ applies }) => applies !== undefined);
   const applied = step?.applies?.map(({ index }) => index) ?? [1, Number.POSITIVE_INFINITY];
   // A step that fails ends with the apply that fails.
-  const from = applied.at(step?.event === failure.event ? -1 : 0) ?? 1;
+  const from = applied.at(step?.event === question.event ? -1 : 0) ?? 1;
   const to = applied.at(-1) ?? from;
-  const leaderships = modelOf(run, stepsShowing(run, failure).at(-1)?.node)?.leaderships;
-  const past = pastOf(run, failure).filter(({ electing }) => electing === undefined || leaderships?.has(electing));
+  const leaderships = modelOf(run, stepsShowing(run, question).at(-1)?.node)?.leaderships;
+  const past = pastOf(run, question).filter(({ electing }) => electing === undefined || leaderships?.has(electing));
   const concerning = (noOps: number) =>
     past.filter(({ indices }) => indices !== undefined && indices[0] <= to + noOps && indices[1] >= from);
   const exact = concerning(0);
@@ -99,13 +93,13 @@ export const logRules: Obligation = ({ run, failure }) => {
 };
 
 /** A snapshot reaches the service in its turn. */
-export const deliveryRules: Obligation = ({ run, failure }) => {
-  const found = pastOf(run, failure).findLast(
+export const deliveryRules: Obligation = ({ run, question }) => {
+  const found = pastOf(run, question).findLast(
     ({ event, rule }) =>
-      event === failure.event &&
+      event === question.event &&
       (rule === 'raft.apply-order/snapshot-in-turn' || rule === 'raft.apply-order/snapshot-at-start'),
   );
-  return found ? tell(run, found) : oldSnapshot(run, run.step(failure.event));
+  return found ? tell(run, found) : oldSnapshot(run, run.step(question.event));
 };
 
 /** The arrival of the snapshot that a step delivers, if the server had applied more by then. */
@@ -131,17 +125,17 @@ export const appendsOnlyCommands: Obligation = ({ run }) =>
   });
 
 /** The step that a note is about follows its rule. */
-export const notedRule: Obligation = ({ run, failure }) => {
-  const found = pastOf(run, failure).find(({ event, isSure }) => isSure && event === failure.event);
+export const notedRule: Obligation = ({ run, question }) => {
+  const found = pastOf(run, question).find(({ event, isSure }) => isSure && event === question.event);
   return found && tell(run, found);
 };
 
 /** No step has damaged the log of a server that crashes before a leader repairs it. */
-export const logSurvivesUntilCrash: Obligation = ({ run, failure }) => {
-  const step = run.step(failure.event);
+export const logSurvivesUntilCrash: Obligation = ({ run, question }) => {
+  const step = run.step(question.event);
   const server = step && modelOf(run, step.node)?.server(step.node);
   if (step === undefined || server === undefined) return undefined;
-  const loss = pastOf(run, failure).findLast(
+  const loss = pastOf(run, question).findLast(
     ({ node, rule, isSure }) => node === step.node && isSure && DAMAGES.includes(rule),
   );
   if (loss?.indices === undefined || loss.event < server.restartedIn || server.least.index >= loss.indices[1])
@@ -153,16 +147,16 @@ export const logSurvivesUntilCrash: Obligation = ({ run, failure }) => {
 };
 
 /** No step in the failure's past breaks a rule. Without a closer proof, the run does not show that the failure comes from that one. */
-export const anyRule: Obligation = ({ run, failure }) => {
-  const found = pastOf(run, failure).find(({ isSure }) => isSure);
+export const anyRule: Obligation = ({ run, question }) => {
+  const found = pastOf(run, question).find(({ isSure }) => isSure);
   return (
     found && tell(run, found).map((each) => ({ ...(each.role === 'mistake' ? asCause(each) : each), isUnlinked: true }))
   );
 };
 
 /** The suspicions in the failure's group that come before the failure, the earliest first. */
-function pastOf(run: RecordedRun, failure: ToldFailure): Suspicion[] {
-  const steps = stepsShowing(run, failure);
+function pastOf(run: RecordedRun, question: Question): Suspicion[] {
+  const steps = stepsShowing(run, question);
   const { suspicions = [] } = modelOf(run, steps.at(-1)?.node) ?? {};
   if (suspicions.length === 0) return [];
   const events = steps.map(({ event }) => event);
@@ -170,7 +164,7 @@ function pastOf(run: RecordedRun, failure: ToldFailure): Suspicion[] {
   return suspicions.filter(({ event }) => slice.has(event)).sort((a, b) => a.event - b.event);
 }
 
-function stepsShowing(run: RecordedRun, { evidence, event }: ToldFailure): RecordedStep[] {
+function stepsShowing(run: RecordedRun, { evidence, event }: Question): RecordedStep[] {
   const named = evidence.flatMap((each) => run.step(each.event) ?? []);
   return named.length > 0 ? named : run.record.steps.slice(0, run.positionAt(event) + 1).slice(-1);
 }

@@ -1,12 +1,6 @@
-import {
-  cause,
-  consequence,
-  firstOf,
-  type KeyEvent,
-  mistake,
-  seen,
-  stepsOf,
-} from '../../../../failures/obligations/obligation.ts';
+import type { KeyEvent } from '../../../../failures/obligations/key-event.ts';
+import { cause, consequence, mistake, retold, seen } from '../../../../failures/obligations/key-event.ts';
+import { firstOf, stepsOf } from '../../../../failures/obligations/obligation.ts';
 import { changeOf } from '../../../../failures/own-code/variable.ts';
 import { answeredCalls, groupOf, raftCalls, understands } from '../../../../failures/record/raft-calls.ts';
 import { raftStepsOf } from '../../../../failures/record/raft-steps.ts';
@@ -14,7 +8,6 @@ import { stateAt } from '../../../../failures/record/saved-state.ts';
 import type { Focus } from '../../../../failures/slice/focus.ts';
 import { lastName, raftVariables, slotOf, valueAt } from '../../../../failures/trail/raft-variables.ts';
 import type { Action } from '../../../lab-test/actions/action.ts';
-import { toldOf } from '../../../lab-test/actions/action.ts';
 import { oncePerRun, type RecordedRun } from '../../../lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../lab-test/observed-run/run-record.ts';
 import { checkStep } from '../../step-rules/check-step.ts';
@@ -57,8 +50,7 @@ export function tell(run: RecordedRun, suspicion: Suspicion): KeyEvent[] {
   const shown = { ...mistake(run, event, action, rule), ...focusOf(run, suspicion) };
   const write = wrongWrite(run, suspicion);
   if (write === undefined) return [...before, shown];
-  if (write.event === event)
-    return [...before, { ...write, ...(write.rule === rule && toldOf(run.name(suspicion.node), action)) }];
+  if (write.event === event) return [...before, write.rule === rule ? retold(write, action) : write];
   return [...before, write, consequence(run, event, action)];
 }
 

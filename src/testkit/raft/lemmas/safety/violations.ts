@@ -1,11 +1,12 @@
 import type { Rule } from '../../../../base/contract.ts';
-import type { Violation } from '../../../../failures/obligations/lemmas.ts';
-import { consequence, firstOf, seen } from '../../../../failures/obligations/obligation.ts';
+import type { Violation } from '../../../../failures/lemmas.ts';
+import type { KeyEvent } from '../../../../failures/obligations/key-event.ts';
+import { consequence, seen } from '../../../../failures/obligations/key-event.ts';
+import { firstOf } from '../../../../failures/obligations/obligation.ts';
 import type { RuleName } from '../../../../failures/obligations/rules.ts';
 import { showCommand } from '../../../../failures/record/describe-step.ts';
 import { groupOf, raftCalls } from '../../../../failures/record/raft-calls.ts';
 import type { Action } from '../../../lab-test/actions/action.ts';
-import type { Evidence } from '../../../lab-test/failure.ts';
 import { isSeenLeader, type RecordedRun } from '../../../lab-test/observed-run/recorded-run.ts';
 import {
   applyOrder,
@@ -36,7 +37,7 @@ export function violationsIn(run: RecordedRun): Violation[] {
     .sort((a, b) => a.event - b.event);
 }
 
-function violation(property: Rule, last: Evidence, ...before: Evidence[]): Violation {
+function violation(property: Rule, last: KeyEvent, ...before: KeyEvent[]): Violation {
   return { property, event: last.event, evidence: [...before, last] };
 }
 

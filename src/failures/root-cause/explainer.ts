@@ -3,10 +3,10 @@ import { TestRunner, type TestRunnerOptions } from '../../runner/execution/test-
 import type { Bounds } from '../../runner/execution/work.ts';
 import type { RootCause } from '../../testkit/lab-test/root-cause.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
+import type { FullExplanation } from '../explain/explain-run.ts';
+import { boundsFor, type Depth, isTraceable, type RunToExplain, recordFor } from '../explain/record-for.ts';
 import { SourceFiles } from '../own-code/source-files.ts';
-import type { FullExplanation } from './explain-run.ts';
 import { type Examined, KeptExplanations } from './kept-explanations.ts';
-import { boundsFor, type Depth, isTraceable, type RunToExplain, recordFor } from './record-for.ts';
 
 /** Tracing so many events of a native run takes about a minute. */
 const TRACED_EVENTS_MAX = 300_000;
@@ -69,14 +69,17 @@ export class Explainer {
     if (recorded !== undefined && record === undefined && bounds?.tracedEventsMax) this.kept.set(subject, depth, null);
     if (recorded === undefined || record === undefined) return undefined;
     // A command that finds all its explanations in the cache does without the parser.
-    const [{ explainRun }, { rootCauseOf }] = [await import('./explain-run.ts'), await import('./root-cause-of.ts')];
+    const [{ explainRun }, { rootCauseOf }] = [
+      await import('../explain/explain-run.ts'),
+      await import('./root-cause-of.ts'),
+    ];
     const map = submission.sourceMap(plannedRun.test.entry.name);
     const full = explainRun(record, failure, depth === 'steps' ? { submission, map } : undefined, {
       hints: this.kept.hints,
     });
     if (full === undefined || failure === null) return full;
     const rootCause = rootCauseOf(failure, SourceFiles.of(submission), full);
-    this.kept.set(subject, depth, { rootCause, hint: full.hint } satisfies ExplainedCause);
+    this.kept.set(subject, depth, { rootCause, hint: full.hint.text } satisfies ExplainedCause);
     if (depth !== 'steps') return full;
     this.kept.hold(subject, { full, run: recorded.run });
     await onExplained?.(subject, full, this.kept);

@@ -4,9 +4,8 @@ import type { Bounds } from '../../runner/execution/work.ts';
 import type { FinishedRun } from '../../runner/verdict/run-result.ts';
 import { logIsTrimmed } from '../../testkit/contract/replicated.ts';
 import { signatureOf } from '../../testkit/lab-test/signature.ts';
-import { endOf, pointsNowhere, type RunFailure } from '../../testkit/lab-test/test-run.ts';
+import { endOf, pointsNowhere, type RunFailure, raceIn, stuckIn, thrownIn } from '../../testkit/lab-test/test-run.ts';
 import { logCompaction } from '../../testkit/raft/contract.ts';
-import type { Explainer } from './explainer.ts';
 import {
   boundsFor,
   courseRunOf,
@@ -17,7 +16,8 @@ import {
   lastEventFor,
   mapFailures,
   type RunToExplain,
-} from './record-for.ts';
+} from '../explain/record-for.ts';
+import type { Explainer } from './explainer.ts';
 
 /** The events of all runs that one command repeats for their causes. They take a few seconds. */
 const EVENTS_MAX = 100_000;
@@ -104,9 +104,9 @@ function forAll(candidates: readonly Failed[]): [Failed, Depth][] {
  * follow. Crashes at one line are one error anyway, and a race has its heading without an explanation.
  */
 function forHeadings(candidates: readonly Failed[], inFull: readonly FinishedRun[]): [Failed, Depth][] {
-  const unknown = candidates.filter(({ failure }) => failure.race === undefined);
+  const unknown = candidates.filter(({ failure }) => !raceIn(failure));
   const kinds = uniqueBy(unknown, ({ failure }) => signatureOf(failure));
-  const others = unknown.filter((each) => !kinds.includes(each) && each.failure.thrown === undefined);
+  const others = unknown.filter((each) => !kinds.includes(each) && thrownIn(each.failure) === undefined);
   let events = 0;
   const affordable = [...kinds, ...others.sort((a, b) => costOf(a) - costOf(b))].filter((failed) => {
     const fits = events + costOf(failed) <= (kinds.includes(failed) ? STEPS_MAX : ALIKE_STEPS_MAX);
@@ -166,9 +166,7 @@ function worthRepeating(results: readonly FinishedRun[]): Failed[] {
   const kinds = uniqueBy(firsts, ({ failure }) => signatureOf(failure));
   const findings = results.flatMap((result) => (result.run.findings ?? []).map((failure) => ({ ...result, failure })));
   const shown = uniqueBy(findings, ({ failure }) => failure.key);
-  const needExplanation = [...firsts, ...shown.filter(mayHaveExplanation)].filter(
-    ({ failure }) => failure.race === undefined,
-  );
+  const needExplanation = [...firsts, ...shown.filter(mayHaveExplanation)].filter(({ failure }) => !raceIn(failure));
   // A race has both its lines, and is repeated only for what it has printed.
   return [
     ...new Set([...kinds.slice(0, 1), ...kinds.filter((each) => needExplanation.includes(each)), ...needExplanation]),
@@ -188,7 +186,7 @@ function mayHaveExplanation({ run: { status, digest, bytes, realClock, events },
   if (digest === '' || realClock !== undefined || bytes > BYTES_MAX || pointsNowhere(failure)) return false;
   // Code that has reached a limit of the machine would take as long again. Its failure has a hint of its own.
   const wasCutOff = events === 0 && failure.event > 0;
-  if (wasCutOff || status === 'livelock' || failure.cause === 'cpu-limit' || failure.stuck?.loop === 'endless')
+  if (wasCutOff || status === 'livelock' || failure.cause === 'cpu-limit' || stuckIn(failure)?.loop === 'endless')
     return false;
   return (
     (failure.cause !== 'ignored-value' && (failure.kind === 'vacuous' || OF_LOG_SIZE.includes(failure.property))) ||

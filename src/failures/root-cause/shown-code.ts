@@ -3,12 +3,12 @@ import type { FactTable, ProvedPlace, RootCause } from '../../testkit/lab-test/r
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import { valuesOfLine } from '../excerpts/excerpt-of.ts';
 import { executionOf, type ValuesAt } from '../excerpts/passage.ts';
+import type { FullExplanation } from '../explain/explain-run.ts';
+import { besideStall } from '../explain/stall-of.ts';
 import type { SourceFiles } from '../own-code/source-files.ts';
 import { SlicedRun } from '../slice/sliced-run.ts';
 import { GUESSES_MAX, type Guess, isSameLine, type Line, type Suspect } from '../slice/suspect.ts';
-import type { FullExplanation } from './explain-run.ts';
 import { rootCauseOf } from './root-cause-of.ts';
-import { besideStall } from './stall-of.ts';
 
 /** The code in `labs explain` and on a run's page: the excerpts of every report, and then further guesses. */
 export interface ShownCode {

@@ -8,9 +8,9 @@ import type { LoadedSubmission } from '../../runner/submission/loaded-submission
 import type { RunResult } from '../../runner/verdict/run-result.ts';
 import { isHidden } from '../../testkit/lab-test/lab-test.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
-import type { FullExplanation } from './explain-run.ts';
-import type { HintLevel } from './hint-for.ts';
-import type { RunToExplain } from './record-for.ts';
+import type { FullExplanation } from '../explain/explain-run.ts';
+import type { HintLevel } from '../explain/hint-for.ts';
+import type { RunToExplain } from '../explain/record-for.ts';
 
 const PREFIX = 'explanations-';
 /** Each change of the code begins another file, and so many are kept. */

@@ -3,23 +3,30 @@ import { uniqueBy } from '../../base/group-by.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { placesIn } from '../../runner/submission/stack-map.ts';
 import type { Certainty } from '../../testkit/lab-test/certainty.ts';
+import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
+import type { LastMoment } from '../../testkit/lab-test/root-cause.ts';
 import { type ProvedPlace, type QuotedLine, quoteLine, type RootCause } from '../../testkit/lab-test/root-cause.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
+import { raceIn, thrownIn } from '../../testkit/lab-test/test-run.ts';
 import { raisedAt } from '../../testkit/lab-test/user-scenario.ts';
 import { describeWaiting, stuckGoroutines } from '../../testkit/lab-test/waiting-goroutines.ts';
 import { excerptsOf } from '../excerpts/excerpts-of.ts';
 import type { Known } from '../excerpts/passage.ts';
+import type { FullExplanation } from '../explain/explain-run.ts';
+import { isOfProfile, type NotedPlace, placesOfStack } from '../explain/place-of-stack.ts';
+import { besideStall } from '../explain/stall-of.ts';
+import type { Question } from '../obligations/question.ts';
 import type { RuleName } from '../obligations/rules.ts';
 import type { SourceFiles } from '../own-code/source-files.ts';
+import type { Row } from '../record/row.ts';
+import { msAt, whoOf } from '../record/row.ts';
 import { isInAccessor, isInHelper } from '../slice/frames.ts';
-import type { FullExplanation } from './explain-run.ts';
-import { isOfProfile, type NotedPlace, placesOfStack } from './place-of-stack.ts';
-import { besideStall } from './stall-of.ts';
 import { withPause } from './with-pause.ts';
 
 const LINES_MAX = 3;
 const STACKS_MAX = 4;
 const FACT_CHARS_MAX = 400;
+const BREAKS: Partial<Record<Question['kind'], RootCause['breaks']>> = { 'wrong-value': 'safety', hang: 'liveness' };
 
 type Stall = NonNullable<RootCause['stall']>;
 type Options = Partial<Pick<Known, 'valuesAt' | 'hasAllGuesses'>>;
@@ -38,7 +45,7 @@ export function rootCauseOf(
   const raised = raisedAt(failure);
   if (raised === undefined) return causeInCode(failure, files, full, options);
   // The run proves only that the check in this line has failed.
-  const { excerpts, table } = full?.failure ? causeInCode(full.failure, files, full, options) : {};
+  const { excerpts, table } = full?.question ? causeInCode(failure, files, full, options) : {};
   return {
     keys: [keyOf(raised)],
     place: { file: raised.file, line: raised.line, column: raised.column },
@@ -74,26 +81,23 @@ function causeInCode(
         )
       : frames);
   const own = quote(callers);
-  const { stmt } = full?.stepPlace ?? {};
+  const { stmt } = full?.wrongStep?.execution ?? {};
   const proved = [...own, ...inFolder(stmt ? [{ file: stmt.func.file, line: stmt.line }] : [])];
   const place = placeOf(proved[0]);
   // Beside a place or a broken rule, idle goroutines say nothing unless the test has waited for them.
-  const hasWaited = failure.kind === 'liveness' || failure.cause === 'deadlock' || Boolean(full?.stall.length);
+  const isHang = raisedAt(failure) ? full?.question?.kind === 'hang' : failure.kind === 'liveness';
+  const hasWaited = isHang || failure.cause === 'deadlock' || Boolean(full?.stall.length);
   const waits = hasWaited || (place ?? rule) === undefined ? stallFacts(failure, full, { quote, inFolder }) : [];
   const stall = place ? waits.slice(0, 1) : waits;
   // A format without a place for a stall gets its lines, which prove no more than guesses do.
   const seen = stall.flatMap(({ lines }) => lines.map(({ role: _, ...line }) => line));
   const suspects = (full?.suspects ?? []).slice(0, stall.length > 0 ? LINES_MAX : undefined);
   const unproved = [...inFolder(besideStall(suspects, full?.stall)), ...seen];
-  const lastMoments = (full?.lastMoments ?? []).map(({ write: _, ...each }) => ({
-    ...each,
-    text: shownLine(each.text, FACT_CHARS_MAX),
-    lines: inFolder(each.lines),
-  }));
-  const breaks = full?.explanation.run.record.original && full.failure?.kind;
+  const lastMoments = full?.lastMoments.map((row) => wordedMoment(full.explanation.run, row, inFolder)) ?? [];
+  const breaks = full?.explanation.run.record.original && full.question && BREAKS[full.question.kind];
   const isEndless = isOfProfile(failure) && failure.cause === undefined;
   const busiest = quote(isEndless ? placesIn(failure.stack).slice(0, 1) : []);
-  const guesses = failure.race === undefined ? [...unproved, ...busiest, ...remarked] : [];
+  const guesses = raceIn(failure) === undefined ? [...unproved, ...busiest, ...remarked] : [];
   const all = [
     ...proved.map((each) => having('proved', { ...guesses.find((guess) => keyOf(guess) === keyOf(each)), ...each })),
     ...guesses.map((each) => having('guess', each)),
@@ -103,14 +107,14 @@ function causeInCode(
   const hasOutput = prints.some(({ level }) => level !== 'panic');
   const cause: RootCause = {
     keys: keysOf(failure, rule, place, quote(frames)[0]),
-    ...(full?.broken && { mistake: full.broken }),
+    ...(full?.hint.mistake && { mistake: full.hint.mistake }),
     ...(full?.isRefuted && { isRefuted: true }),
     ...(place && { place }),
     ...(full?.code && { isExamined: true }),
     lines: uniqueBy(all, keyOf).slice(0, LINES_MAX),
     ...(stall.length > 0 && { stall }),
     ...(lastMoments.length > 0 && { lastMoments }),
-    ...((breaks === 'safety' || breaks === 'liveness') && { breaks }),
+    ...(breaks && { breaks }),
     ...(hasOutput && { hasOutput }),
   };
   const found = withPause(cause, remarks, (line) => quoted(line, files));
@@ -124,6 +128,17 @@ function causeInCode(
     hasAllGuesses,
   });
   return { ...found, ...(excerpts.length > 0 && { excerpts }), ...(table && { table }) };
+}
+
+function wordedMoment(run: RecordedRun, row: Row, quote: (places: readonly NotedPlace[]) => QuotedLine[]): LastMoment {
+  const { event, atMs, text, place, callers = [] } = row;
+  return {
+    ...(atMs === undefined && { event }),
+    atMs: atMs ?? msAt(run, event),
+    who: whoOf(run, row),
+    text: shownLine(text, FACT_CHARS_MAX),
+    lines: quote(place ? [place, ...callers] : []),
+  };
 }
 
 /** The call in which a test of the handout hangs, and the recorded waits. Without these, all stacks that are known. */
@@ -159,9 +174,10 @@ export function buildCauseOf(places: readonly ErrorPlace[], files: SourceFiles):
 
 /** Failures share a key only if they share a proof. A crash shares its key only with crashes at the same line. */
 function keysOf(failure: RunFailure, rule?: RuleName, place?: ProvedPlace, own?: ProvedPlace): string[] {
-  const { race, thrown, cause, property } = failure;
+  const { cause, property } = failure;
+  const race = raceIn(failure);
   if (race !== undefined) return [race.cause, ...(race.object ? [`data race on ${race.object}`] : [])];
-  if (thrown !== undefined && cause !== 'deadlock') return own ? [`crash at ${keyOf(own)}`] : [];
+  if (thrownIn(failure) !== undefined && cause !== 'deadlock') return own ? [`crash at ${keyOf(own)}`] : [];
   if (place === undefined) return rule ? [`rule ${rule}`] : [];
   return [`rule ${rule ?? failure.rule ?? property} at ${keyOf(place)}`, keyOf(place)];
 }

@@ -6,7 +6,7 @@ import type { Json, RecordedRun } from '../../testkit/lab-test/observed-run/reco
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { nameIn, type Path, shapeOf } from '../own-code/variable.ts';
 import { type Attempts, attemptsOf, type Request, requestsOf } from '../record/requests.ts';
-import { serviceChanges, VALUE_END_CHARS } from '../trail/holdings.ts';
+import { serviceChanges, VALUE_END_CHARS } from './holdings.ts';
 
 /** A client's put or append. */
 export interface Write extends Attempts {
