@@ -13,7 +13,7 @@ import { SIMULATED_CALLS } from '../../src/testkit/lab-test/lacking-calls.ts';
 import { OUR_CODE_WORKS } from '../../src/testkit/lab-test/our-panic.ts';
 import type { RunFailure } from '../../src/testkit/lab-test/test-run.ts';
 import { worded } from '../../src/testkit/lab-test/worded.ts';
-import { electionSafety } from '../../src/testkit/raft/contract.ts';
+import { electionSafety, higherTermWins, leaderElection } from '../../src/testkit/raft/contract.ts';
 import { COURSE, ended, originalTest, outcomeOf, PASSED, PORT, type Status, withoutRow } from './builders.ts';
 
 const OURS: PlannedRun = { test: PORT, seed: 1 };
@@ -57,11 +57,13 @@ describe('a failure under a fault that the course never has', () => {
     expect(run.findings?.map(({ reason }) => reason)).toEqual(outcome === EXCUSED ? ['advice'] : undefined);
   });
 
-  it.each<[string, Partial<RunFailure>, string[]]>([
-    ['the same rule', naming(electionSafety), ['waived']],
-    ['another rule', {}, ['advice', 'waived']],
-  ])('has the warning of its repeat if that passes only because %s is waived', async (_, first, reasons) => {
-    const seen = { ...naming(electionSafety), message: 'two servers lead' };
+  it.each<[string, Partial<RunFailure>, typeof electionSafety, string[]]>([
+    ['the same rule', naming(electionSafety), electionSafety, ['waived']],
+    ['a special case of its rule', naming(leaderElection), higherTermWins, ['waived']],
+    ['a wider rule', naming(higherTermWins), leaderElection, ['advice', 'waived']],
+    ['another rule', {}, electionSafety, ['advice', 'waived']],
+  ])('has the warning of its repeat if that passes only because %s is waived', async (_, first, rule, reasons) => {
+    const seen = { ...naming(rule), message: 'two servers lead' };
     const waived = {
       ...known(ended('failed', seen).failure ?? undefined, 'failure'),
       evidence: [{ event: 7, node: 0, role: 'mistake', text: 'server 0 leads' }],

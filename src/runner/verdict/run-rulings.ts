@@ -155,7 +155,9 @@ export const RUN_RULINGS: readonly Ruling<Facts, Variation | 'verdict of the rep
       // The repeat may pass only because of a waiver. Then the code breaks that rule without the fault, too.
       const waived = (repeat.findings ?? []).filter(({ reason }) => reason === 'waived').map(borrowed);
       const advice = { ...failure, reason: 'advice', key: `${failure.property} ${foreign[0]?.kind}` } as const;
-      const findings = waived.some(({ rule }) => rule === failure.rule) ? waived : [advice, ...waived];
+      // The repeat may name a special case of the first run's rule, as its failure did before the waiver.
+      const isTold = waived.some(({ rule: id }) => id && isAmong(ruleWithId(id) ?? { id }, [failure.rule ?? '']));
+      const findings = isTold ? waived : [advice, ...waived];
       return breaksNoRule(repeat) && { is: 'warning', findings };
     },
   },
