@@ -323,7 +323,10 @@ function loadFailed({ entry, message, stack, death }: LoadError, submission: Loa
   const trouble = death?.kind === 'ended' || death?.kind === 'out-of-memory' ? scarceAddresses() : undefined;
   if (trouble !== undefined) return new MachineTrouble(trouble);
   return new LabsError('load-error', text.join('\n'), {
-    hint: 'code at the top level of a module must end quickly, and must not throw',
+    // Our own check of the exports fails at no line of the submission.
+    ...((death !== undefined || frames.length > 0) && {
+      hint: 'code at the top level of a module must end quickly, and must not throw',
+    }),
     places: places.map(({ file, line, column = 1 }) => ({ file, line, column })),
   });
 }

@@ -66,8 +66,10 @@ describe('a submission that cannot be loaded is bad input: exit 2', () => {
     expect((await labs([...args, '--reporter', 'list'])).stdout.match(/Unexpected ";"/g)).toHaveLength(1);
   });
 
-  it('names the export that is missing', async () => {
-    expect(await testRaft('export const makeraft = 1;\n')).toMatchInlineSnapshot(`
+  it('names the export that is missing, also in a file without any', async () => {
+    const misnamed = await testRaft('export const makeraft = 1;\n');
+    for (const code of ['', 'function makeRaft() {}\n']) expect(await testRaft(code)).toEqual(misnamed);
+    expect(misnamed).toMatchInlineSnapshot(`
       {
         "exitCode": 2,
         "stderr": "DIR/raft.ts:1:1: error: DIR/raft.ts does not export makeRaft
@@ -81,8 +83,7 @@ describe('a submission that cannot be loaded is bad input: exit 2', () => {
     expect(await testRaft('export const makeRaft = 1;\n')).toMatchInlineSnapshot(`
       {
         "exitCode": 2,
-        "stderr": "error: loading the submission's module for 'raft' failed: TypeError: the export makeRaft is not a function but number
-      hint:  code at the top level of a module must end quickly, and must not throw",
+        "stderr": "error: loading the submission's module for 'raft' failed: TypeError: the export makeRaft is not a function but number",
         "stdout": "",
       }
     `);

@@ -1,7 +1,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { basename, dirname, extname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { unescape as unescapeUrl } from 'node:querystring';
-import type { BuildFailure, BuildResult, Loader, Metafile, OnLoadResult, Plugin } from 'esbuild';
+import type { BuildFailure, BuildResult, Loader, Message, Metafile, OnLoadResult, Plugin } from 'esbuild';
 import { known } from '../../../base/assert.ts';
 import { LabsError } from '../../../base/errors.ts';
 import { foldersAbove } from '../../../base/folders-above.ts';
@@ -83,6 +83,8 @@ export async function bundleSubmission(request: BundleRequest): Promise<BuiltBun
     }
     throw explainFailure(error as BuildFailure, request);
   }
+  const [lacking] = result.warnings.flatMap((warning) => missingExport(warning, request) ?? []);
+  if (lacking !== undefined) throw lacking;
   const text = (end: string) =>
     known(
       result.outputFiles.find(({ path }) => path.endsWith(end)),
@@ -190,18 +192,23 @@ function explainFailure(failure: BuildFailure, request: BundleRequest): unknown 
   if (first === undefined) return failure;
   const ours = failure.errors.find(({ detail }) => detail === OUR_FILE);
   if (ours !== undefined) return brokenInstallation(ours.text);
-  const [, missing] = /^No matching export in ".*" for import "(\w+)"/.exec(first.text) ?? [];
-  if (missing !== undefined && first.location?.file === 'labs-glue.js') {
-    const lacking = modulesOf(request).find(({ entry }) => entry.exports.includes(missing));
-    const { entry, path } = known(lacking, `lab that needs ${missing}`);
-    return new LabsError('missing-export', `${path} does not export ${missing}`, {
-      hint: `lab '${entry.name}' needs: ${entry.exports.map((name) => `export function ${name}(env) { … }`).join('; ')}`,
-      places: [{ file: path, line: 1, column: 1 }],
-    });
-  }
   return (
-    unofferedPackages(failure.errors) ?? buildError(failure.errors.map((error) => describeError(error, request.root)))
+    missingExport(first, request) ??
+    unofferedPackages(failure.errors) ??
+    buildError(failure.errors.map((error) => describeError(error, request.root)))
   );
+}
+
+/** For a file without any export, such as an empty one, esbuild only warns. Undefined for a message about anything else. */
+function missingExport({ text, location }: Message, request: BundleRequest): LabsError | undefined {
+  const [, missing] = /^(?:No matching export in ".*" for import|Import) "(\w+)"/.exec(text) ?? [];
+  if (missing === undefined || location?.file !== 'labs-glue.js') return undefined;
+  const lacking = modulesOf(request).find(({ entry }) => entry.exports.includes(missing));
+  const { entry, path } = known(lacking, `lab that needs ${missing}`);
+  return new LabsError('missing-export', `${path} does not export ${missing}`, {
+    hint: `lab '${entry.name}' needs: ${entry.exports.map((name) => `export function ${name}(env) { … }`).join('; ')}`,
+    places: [{ file: path, line: 1, column: 1 }],
+  });
 }
 
 /**
