@@ -63,6 +63,7 @@ test.each([
 ])('in a workspace, "labs %s" says "%s", and nothing about Go', async (line, text) => {
   const output = await outputOf(line, workspace);
   expect(output).toContain(text);
+  expect(output).not.toContain('prelude');
   expect(wordsAboutGo(output)).toEqual([]);
 });
 
@@ -72,6 +73,7 @@ test.each(['doctor', 'test', 'test 2A --jobs 1'])('in an empty folder, labs %s s
 
 test('away from Go code, labs doctor --json has the checks that scripts know, and builds nothing', async () => {
   const { checks } = JSON.parse(await outputOf('doctor --json', workspace));
+  expect(checks[2].name).toBe('prelude');
   expect(checks.slice(-4).map(({ name }) => name)).toEqual(['sandbox', 'go', 'computer', 'go tests']);
   for (const at of [-3, -1]) expect(checks.at(at).detail).toMatch(/not tried|needed only for code in Go/);
 });

@@ -34,9 +34,10 @@ export async function runDoctor({ json, go }: DoctorOptions): Promise<number> {
   const checks = [
     nodeVersion(),
     await microtaskDrain(),
-    attempt('prelude', () => {
+    // Scripts know this check by the file that it reads.
+    attempt(json ? 'prelude' : 'installation', () => {
       preludeSource();
-      return packagePath('dist', 'prelude.js');
+      return packagePath();
     }),
     attempt('cache', openCache),
     await bundler(),

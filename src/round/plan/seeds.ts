@@ -1,3 +1,4 @@
+import type { Part } from '../../labs/courses/course.ts';
 import type { LoadedConfig } from '../../runner/config/load-config.ts';
 import { parseSeed } from '../../runner/execution/token.ts';
 import type { TestOptions } from './options.ts';
@@ -26,6 +27,17 @@ export function seedsFor({ seed, seeds }: TestOptions, config: LoadedConfig, sho
     graded: graded && [...new Set(graded)].sort((a, b) => a - b),
     areTyped,
   };
+}
+
+/**
+ * Tells whether grading may use a seed for a part that the command line has left out.
+ *
+ * @param ran the seeds with which the part has run.
+ */
+export function lacksGradedSeeds(ran: readonly number[], part: Pick<Part, 'seeds'>, config: LoadedConfig): boolean {
+  const { grade, seed, seeds: count = part.seeds } = config;
+  const graded = grade.seeds ?? Array.from({ length: count }, (_, place) => seed + place);
+  return grade.heldOutSeeds > 0 || graded.some((each) => !ran.includes(each));
 }
 
 /** A warning if `labs grade` has seeds that a default run lacks, so that its points may be others. */

@@ -84,6 +84,11 @@ export function namesOneTest(course: Course, name: string): boolean {
 
 function unknownPart(course: Course, text: string): LabsError {
   const { name: year, parts } = course;
+  const test = course.tests.find(({ id, name }) => [id, name].includes(text));
+  if (test !== undefined)
+    return new LabsError('unknown-part', `expected a part, but got the test '${text}'`, {
+      hint: `name its whole part, ${partOf(test.id)}`,
+    });
   const elsewhere = new Set(COURSES.flatMap((each) => partsCalled(each, text)).map(({ name }) => name));
   const meant = parts.filter(({ name }) => elsewhere.has(name)).map(({ id }) => id);
   const known = parts.map(({ id, name }) => (/^\d/.test(text) ? id : name));

@@ -3,6 +3,7 @@ import { isInSuite, testsOf } from '../../../labs/courses/course.ts';
 import type { ReportDocument } from '../../../report/document.ts';
 import { verdictLines } from '../../../report/verdict-lines.ts';
 import { type Plan, searchesWhileIdle } from '../../../round/plan/plan.ts';
+import { lacksGradedSeeds } from '../../../round/plan/seeds.ts';
 import type { LoadedConfig } from '../../../runner/config/load-config.ts';
 import { loweredLimits } from '../../../runner/config/schema.ts';
 import type { FinishedRun } from '../../../runner/verdict/run-result.ts';
@@ -19,8 +20,17 @@ export function passedNote({ parts }: ReportDocument, plan: Plan): string[] {
     testsOf(course, part.id).every((test) => !isInSuite(test, suite) || part.tests.some(({ id }) => id === test.id)),
   );
   if (!isWhole || parts.length === 0 || verdictLines(parts, []).some(({ state }) => state !== 'passed')) return [];
+  const seedsIn = (id: string) => parts.find((part) => part.id === id)?.tests.map(({ seed }) => seed);
+  const isSparse =
+    plan.settings.seeds.areTyped &&
+    course.parts.some((part) => {
+      const ran = seedsIn(part.id);
+      return ran !== undefined && lacksGradedSeeds(ran, part, plan.workspace.config);
+    });
   const names = listIds(parts, PARTS_MAX);
-  return [`${parts.length === 1 ? `Part ${names} has` : `Parts ${names} have`} passed. ${howToGoOn(plan)}`];
+  return [
+    `${parts.length === 1 ? `Part ${names} has` : `Parts ${names} have`} passed${isSparse ? ', but grading may use more seeds' : ''}. ${howToGoOn(plan)}`,
+  ];
 }
 
 function howToGoOn(plan: Plan): string {

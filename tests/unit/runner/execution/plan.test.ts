@@ -20,6 +20,15 @@ describe('a plan', () => {
   it('has parts in the order of the course, each once', () => {
     expect(expandParts(course, ['4B,2', '1', '2A'])).toEqual(['1', '2A', '2B', '2C', '2D', '4B']);
   });
+
+  it.each(['2A/initial-election', 'raft/election/initial-election'])('takes the test %s for no part', (name) => {
+    expect(() => expandParts(course, [name])).toThrow(
+      expect.objectContaining({
+        message: `expected a part, but got the test '${name}'`,
+        hint: 'name its whole part, 2A',
+      }),
+    );
+  });
 });
 
 describe('a replay token', () => {
