@@ -16,6 +16,8 @@ const FLAWS = `(() => {
     }
   });
   for (const group of ['.lane-names b, .lane-names small', '.overview text', '.toolbar > *', '.row .what, .row text', '.bar > *']) apart(shown(group));
+  for (const each of shown('del'))
+    if (getComputedStyle(each).textDecorationLine !== 'none') flaws.push('a line may hide a minus sign: ' + each.textContent);
   if (document.documentElement.scrollWidth > innerWidth) flaws.push('the page scrolls sideways');
   for (const { firstChild: text } of shown('.key-events strong')) {
     for (const word of text.data.matchAll(/(?<=^| )[A-Za-z]{2,12}(?= |$)/g)) {
