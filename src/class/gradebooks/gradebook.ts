@@ -2,7 +2,7 @@ import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
 import { roundPoints } from '../../runner/verdict/points.ts';
 import type { ClassDocument, SubmissionGrade } from '../grades/class-document.ts';
-import { isTestStudent, keysOf, shownPerson } from '../people/keys.ts';
+import { isExcused, isTestStudent, keysOf, shownPerson } from '../people/keys.ts';
 import type { PersonRow } from '../people/people-in-table.ts';
 import { type Match, Register } from '../people/register.ts';
 import type { CellChanges, Row, Table } from '../tables/table.ts';
@@ -19,7 +19,7 @@ export interface CappedScore {
 
 /** The reason for which a student gets no mark in a platform's gradebook; undefined if there is a mark. */
 export function whyNoMark({ student, status, score, question }: SubmissionGrade): string | undefined {
-  if (student.excused === 'yes') return 'excused';
+  if (isExcused({ student })) return 'excused';
   if (status === 'missing') return 'no submission';
   return score === null || question !== undefined ? 'incomplete' : undefined;
 }

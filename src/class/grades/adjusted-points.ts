@@ -161,7 +161,11 @@ export function changeText({ kind, points }: Pick<Loss, 'kind' | 'points'>, grad
   if (kind === 'outdated') return '?';
   if (lacksVerdict({ kind }) && grade.status !== 'graded') return '?';
   if (kind === 'late' && grade.score === null && grade.late?.factor !== 1) return '?';
-  return `${points > 0 ? '−' : points < 0 ? '+' : ''}${showNumber(Math.abs(points), 2)}`;
+  return signedPoints(-points);
+}
+
+export function signedPoints(change: number): string {
+  return `${change < 0 ? '−' : change > 0 ? '+' : ''}${showNumber(Math.abs(change), 2)}`;
 }
 
 /** The facts about each test of a loss. A later test repeats nothing but the values that are its own. */

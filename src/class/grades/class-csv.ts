@@ -4,11 +4,13 @@ import { asidesIn } from '../../report/asides.ts';
 import type { ReportDocument } from '../../report/document.ts';
 import { outcomesOf } from '../../report/test-outcome.ts';
 import { roundPoints, sumPoints } from '../../runner/verdict/points.ts';
+import { isExcused } from '../people/keys.ts';
 import { adjustmentLines } from './adjusted-points.ts';
 import { bonusOf, mayHaveBonus } from './bonus.ts';
-import type { ClassDocument, SubmissionGrade } from './class-document.ts';
+import { type ClassDocument, groupOf, type SubmissionGrade } from './class-document.ts';
 import { openReviews } from './open-reviews.ts';
 import { rankingsOf } from './rankings.ts';
+import { scoreNotes } from './shown-student.ts';
 
 /** A column's cell in a student's row. */
 type CellOf = (grade: SubmissionGrade) => string | number | null | undefined;
@@ -64,11 +66,24 @@ function columnsOf(document: ClassDocument): Record<string, CellOf> {
     ...(submissions.some(mayHaveBonus) && { bonus: ifGraded(bonusOf) }),
     ...Object.fromEntries(
       rankingsOf(document).map(({ title, places }): [string, CellOf] => {
-        const values = new Map(places.map(({ grade, measure }) => [grade, measure.value]));
+        const values = new Map(places.flatMap(({ grades, measure }) => grades.map((grade) => [grade, measure.value])));
         return [shownText(title), (grade) => values.get(grade)];
       }),
     ),
+    ...withValues(submissions, {
+      group: groupOf,
+      excused: (grade) => (isExcused(grade) ? 'yes' : undefined),
+      waivers: (grade) =>
+        scoreNotes(grade)
+          .find(({ kind }) => kind === 'waiver')
+          ?.lines.join('; '),
+    }),
   };
+}
+
+/** The columns in which some student has a cell. */
+function withValues(submissions: readonly SubmissionGrade[], columns: Record<string, CellOf>): Record<string, CellOf> {
+  return Object.fromEntries(Object.entries(columns).filter(([, cellOf]) => submissions.some(cellOf)));
 }
 
 function ifGraded(cellOf: CellOf): CellOf {

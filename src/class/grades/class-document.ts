@@ -56,7 +56,8 @@ const submission = z.object({
   id: text
     .min(1)
     .describe('As in the roster; the folder’s or the archive’s name without one; a pseudonym with `--anonymous`.'),
-  student: z.record(text, text).describe('The roster’s other columns; empty with `--anonymous`.'),
+  student: z.record(text, text).describe('The roster’s other columns; with `--anonymous`, only an excuse.'),
+  groupPseudonym: text.exactOptional().describe('Stands for the student’s group, with `--anonymous`.'),
   digest: text.describe('SHA-256 of the submission’s files; empty when nothing could be read.'),
   status: z
     .enum(['graded', 'incomplete', 'missing'])
@@ -128,12 +129,18 @@ const run = z.object({
   host: z.enum(['process', 'process-per-node', 'vm']),
 });
 
+const copy = z.object({
+  likeness: text.describe('The words of `reason` before the ids.'),
+  others: z.array(z.object({ id: text, isEarlierUpload: z.literal(true).exactOptional() })),
+  more: count.describe('Number of further submissions, which are not named.'),
+});
+
 const summary = z.object({
   submissions: count,
   graded: count,
   incomplete: count,
   missing: count,
-  mean: number.nullable().describe('Mean of the scores that are not null; null when there are none.'),
+  mean: number.nullable().describe('Mean of the scores, without those of excused students; null when there are none.'),
   median: number.nullable(),
   histogram: z
     .array(z.object({ from: number, to: number, count }))
@@ -142,7 +149,7 @@ const summary = z.object({
     .array(z.object({ id: text, title: text, passRate: z.number().min(0).max(1), runs: count }))
     .describe('Hardest first, ties by id. `passRate` is the mean of the submissions’ shares of passed runs.'),
   suspects: z
-    .array(z.object({ id: text, reason: text }))
+    .array(z.object({ id: text, reason: text, copy: copy.exactOptional().describe('Present if it resembles others.') }))
     .describe('Submissions that a person should look at, and the reasons.'),
 });
 
@@ -178,6 +185,15 @@ export type AppliedAdjustment = z.infer<typeof adjustment>;
 export type OutdatedAdjustment = z.infer<typeof outdatedAdjustment>;
 
 export type ClassSummary = ClassDocument['summary'];
+
+export type Suspect = ClassSummary['suspects'][number];
+
+export type Copy = z.infer<typeof copy>;
+
+/** The name of a student's group, or its pseudonym. */
+export function groupOf(grade: Pick<SubmissionGrade, 'student' | 'groupPseudonym'>): string | undefined {
+  return grade.student.group ?? grade.groupPseudonym;
+}
 
 /** True if the student has handed in nothing, even if the staff have given a score. */
 export function isAbsent(grade: Pick<SubmissionGrade, 'status' | 'isAbsent'>): boolean {

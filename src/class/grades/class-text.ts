@@ -1,13 +1,15 @@
 import type { ChalkInstance } from 'chalk';
 import { listIds } from '../../base/first-names.ts';
+import { groupsOf } from '../../base/group-by.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { shortMark } from '../../report/mark.ts';
 import { portsName } from '../../report/verdicts.ts';
-import { adjustmentLines } from './adjusted-points.ts';
-import { bonusOf, markOfGrade, markOfPart } from './bonus.ts';
+import { isExcused, shownPerson } from '../people/keys.ts';
+import { markOfGrade, markOfPart } from './bonus.ts';
 import { type ClassDocument, type ClassSummary, isAbsent, type SubmissionGrade } from './class-document.ts';
-import { countedNoun, countedTests, hasHistogram } from './class-figures.ts';
-import { HOW_TO_ADJUST, isUnfinished, needsReview, openReviews } from './open-reviews.ts';
+import { classFigures, countedNoun, countedTests } from './class-figures.ts';
+import { HOW_TO_ADJUST, isUnfinished, needsReview, openReviews, reviewWords } from './open-reviews.ts';
+import { shownStudent } from './shown-student.ts';
 import { shownTitle } from './shown-title.ts';
 import { withBriefProblem } from './submission-grade.ts';
 import { classWaivers } from './waivers.ts';
@@ -36,24 +38,31 @@ export function classText(document: ClassDocument, paint: ChalkInstance): string
 }
 
 function submissionLine(grade: SubmissionGrade, width: number, paint: ChalkInstance): string {
-  const { status, parts, earned, late, leftOut } = grade;
+  const { status, parts, leftOut } = grade;
   const mark = markOfGrade(grade);
   const problem = grade.problem ?? grade.untouched ?? null;
   const name = nameOf(grade).padEnd(width);
-  if (status === 'missing') return `  ${name}  ${paint.dim(shownLine(problem ?? 'nothing was submitted'))}`;
+  const { notes, group } = shownStudent(grade);
+  const labels = [
+    ...notes.map(({ label }) => label),
+    ...(group === undefined ? [] : [`group ${cut(group, NAME_CHARS)}`]),
+  ]
+    .map((label) => `  ${label}`)
+    .join('');
+  if (status === 'missing')
+    return `  ${name}${isExcused(grade) ? '' : `  ${paint.dim(shownLine(problem ?? 'nothing was submitted'))}`}${labels}`;
   const colour = mark === undefined ? paint.yellow : mark.earned >= mark.points ? paint.green : paint.red;
   const total = mark === undefined ? 'incomplete' : shortMark(mark);
   const byPart = (grade.question === undefined && !isAbsent(grade) ? parts : [])
     .map((part) => `${part.id} ${shortMark(markOfPart(grade, part), '/')}`)
     .join('  ');
-  const lateness = late === null || late.factor === 1 ? '' : `  late: ${earned} × ${late.factor}`;
   const isToldInReview = status === 'incomplete' && grade.question === undefined && !isUnfinished(grade);
   const reason =
     problem === null || isToldInReview
       ? ''
       : `  ${cut(problem, grade.question === undefined ? PROBLEM_CHARS : REVIEW_ITEM_CHARS)}`;
   const others = leftOut.length === 0 ? '' : `  not graded: ${cut(leftOut.join(', '), PROBLEM_CHARS)}`;
-  return `  ${name}  ${colour(total.padEnd(14))} ${paint.dim(byPart + talliesOf(grade))}${adjustmentLines(grade).length > 0 ? '  adjusted' : ''}${lateness}${paint.dim(reason + others)}`.trimEnd();
+  return `  ${name}  ${colour(total.padEnd(14))} ${paint.dim(byPart + talliesOf(grade))}${labels}${paint.dim(reason + others)}`.trimEnd();
 }
 
 /** The numbers of the ports and of the stricter tests that pass. */
@@ -72,24 +81,21 @@ function talliesOf(grade: SubmissionGrade): string {
 }
 
 function summaryLines(document: ClassDocument, points: number, paint: ChalkInstance): string[] {
-  const { summary } = document;
-  const { submissions, graded, incomplete, missing, mean, median, histogram } = summary;
+  const { graded, incomplete, missing, excused, mean, median, basis, histogram, hasHistogram } = classFigures(document);
   const counts = [
-    `${submissions} ${countedNoun(document)}`,
+    `${document.submissions.length} ${countedNoun(document)}`,
     `${graded} graded`,
     ...(incomplete > 0 ? [`${incomplete} incomplete`] : []),
     ...(missing > 0 ? [`${missing} missing`] : []),
+    ...(excused > 0 ? [`${excused} excused`] : []),
   ];
-  const bonus = document.submissions.some((grade) => bonusOf(grade) > 0) ? ' (bonus included)' : '';
   const most = Math.max(...histogram.map(({ count }) => count), 1);
   const hardest = countedTests(document)
     .filter(({ passed, of }) => passed < of)
     .slice(0, HARDEST_TOLD);
   return [
-    `${paint.bold(counts.join(', '))}${mean === null ? '' : `   mean ${mean}, median ${median} of ${points}${bonus}`}`,
-    ...(hasHistogram(summary)
-      ? ['', 'submissions by score', ...histogram.map((bucket) => histogramLine(bucket, most))]
-      : []),
+    `${paint.bold(counts.join(', '))}${mean === null ? '' : `   mean ${mean}, median ${median} of ${points}${basis && ` (${basis})`}`}`,
+    ...(hasHistogram ? ['', 'submissions by score', ...histogram.map((bucket) => histogramLine(bucket, most))] : []),
     ...(hardest.length === 0 ? [] : ['', 'hardest tests, with the number of submissions that pass']),
     ...hardest.map(
       ({ id, passed, of, title }) =>
@@ -112,10 +118,11 @@ function waiverLines(document: ClassDocument): string[] {
 
 /** The row of a submission has the other kinds of review. */
 function reviewLines(document: ClassDocument, paint: ChalkInstance): string[] {
-  const reviews = openReviews(document).filter(needsReview);
+  const reviews = groupsOf(openReviews(document).filter(needsReview), ({ id }) => id).flat();
   if (reviews.length === 0) return [];
-  const lines = reviews.flatMap(({ id, why, remedy }, place) => [
-    `  ${cut(id, NAME_CHARS)}: ${cut(why, REVIEW_ITEM_CHARS)}`,
+  const names = new Map(document.submissions.map((grade) => [grade.id, shownPerson(grade)]));
+  const lines = reviews.flatMap(({ id, remedy, ...reason }, place) => [
+    `  ${cut(id, NAME_CHARS)}: ${cut(reviewWords(reason, (other) => names.get(other) ?? other).join(''), REVIEW_ITEM_CHARS)}`,
     ...(remedy === '' || remedy === reviews[place + 1]?.remedy
       ? []
       : [paint.dim(`    ${cut(remedy, REVIEW_ITEM_CHARS)}`)]),

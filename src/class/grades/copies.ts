@@ -4,7 +4,7 @@ import { isAtLimitOfMachine } from '../../runner/verdict/repeats.ts';
 import { type GradeSpec, sha256, testOfSpec } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
 import { portRunOf, type Recorded } from '../record/referee-units.ts';
-import { runsIn, type SubmissionGrade } from './class-document.ts';
+import { groupOf, runsIn, type SubmissionGrade } from './class-document.ts';
 import { isUnfinished } from './open-reviews.ts';
 
 /** A submission with its grade. */
@@ -102,14 +102,15 @@ export function othersAmong(
 ): Map<string, Others[]> {
   const groups = groupBy(
     submissions.filter(({ grade, isReplaced }) => grade.digest !== '' && !isReplaced),
-    groupOf,
+    groupOfMember,
   );
   const others = new Map<string, Others[]>();
   for (const set of sets) {
     const members = uniqueBy(set, ({ grade }) => grade.id);
-    const here = groupBy(members, groupOf);
+    const here = groupBy(members, groupOfMember);
     const isTeam = (group: string): boolean => group !== '' && here.get(group)?.length === groups.get(group)?.length;
-    const keyOf = (member: Graded): string => (isTeam(groupOf(member)) ? `team ${groupOf(member)}` : ownKeyOf(member));
+    const keyOf = (member: Graded): string =>
+      isTeam(groupOfMember(member)) ? `team ${groupOfMember(member)}` : ownKeyOf(member);
     for (const [key, own] of groupBy(members, keyOf)) {
       if (own.length === members.length) continue;
       const first = members
@@ -124,6 +125,6 @@ export function othersAmong(
   return others;
 }
 
-function groupOf({ entry }: Graded): string {
-  return entry.student.group ?? entry.groupPseudonym ?? '';
+function groupOfMember({ entry }: Graded): string {
+  return groupOf(entry) ?? '';
 }

@@ -1,7 +1,6 @@
-import { known } from '../../base/assert.ts';
 import { groupsOf } from '../../base/group-by.ts';
 import { withProgress } from '../../report/with-progress.ts';
-import { isDecided, roundPoints, VERDICTS } from '../../runner/verdict/points.ts';
+import { isDecided, VERDICTS } from '../../runner/verdict/points.ts';
 import type { ClassResults } from '../record/class-results.ts';
 import { type GradeSpec, specDigest } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
@@ -12,12 +11,11 @@ import {
   runsIn,
   type SubmissionGrade,
 } from './class-document.ts';
+import { scoreFigures } from './class-figures.ts';
 import { editedTestsIn } from './second-looks.ts';
 import { gradeSubmission } from './submission-grade.ts';
 import { findSuspects } from './suspects.ts';
 import { markTests } from './test-marks.ts';
-
-const HISTOGRAM_BUCKETS = 10;
 
 /** Makes the document of a class, a pure function of the run's spec and its journal. */
 export function makeClassDocument(spec: GradeSpec, results: ClassResults): ClassDocument {
@@ -83,37 +81,14 @@ export function documentOf(submissions: SubmissionGrade[], facts: RunFacts): Cla
 /** Counts, averages, histogram and pass rates of a class. */
 function summarize(submissions: readonly SubmissionGrade[]): Omit<ClassSummary, 'suspects'> {
   const count = (status: SubmissionGrade['status']) => submissions.filter((each) => each.status === status).length;
-  const scores = submissions.flatMap(({ score }) => (score === null ? [] : [score])).sort((a, b) => a - b);
-  const points = submissions[0]?.points ?? 0;
   return {
     submissions: submissions.length,
     graded: count('graded'),
     incomplete: count('incomplete'),
     missing: count('missing'),
-    mean: scores.length === 0 ? null : roundPoints(scores.reduce((sum, score) => sum + score, 0) / scores.length),
-    median: medianOf(scores),
-    histogram: histogramOf(scores, points),
+    ...scoreFigures(submissions),
     tests: passRates(submissions),
   };
-}
-
-/** @param scores ascending. */
-function medianOf(scores: readonly number[]): number | null {
-  if (scores.length === 0) return null;
-  const middle = scores.length / 2;
-  const [low, high] = [scores[Math.ceil(middle) - 1], scores[Math.floor(middle)]];
-  return roundPoints((known(low, 'score') + known(high, 'score')) / 2);
-}
-
-/** The scores in ten buckets. Points of optional tests may exceed the maximum; such scores count in the last bucket. */
-function histogramOf(scores: readonly number[], points: number): ClassSummary['histogram'] {
-  const width = points / HISTOGRAM_BUCKETS;
-  const counts = new Array<number>(HISTOGRAM_BUCKETS).fill(0);
-  for (const score of scores) {
-    const bucket = width === 0 ? HISTOGRAM_BUCKETS - 1 : Math.min(HISTOGRAM_BUCKETS - 1, Math.floor(score / width));
-    counts[bucket] = (counts[bucket] ?? 0) + 1;
-  }
-  return counts.map((count, i) => ({ from: roundPoints(i * width), to: roundPoints((i + 1) * width), count }));
 }
 
 /** A failure spares the further seeds, so each submission's share of passed runs counts equally. */

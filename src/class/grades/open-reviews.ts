@@ -3,7 +3,7 @@ import { shellWord } from '../../base/shell-word.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { WHOLE } from '../record/adjustment-targets.ts';
 import { isReviewed, openTests, unadjustedTests } from './adjusted-points.ts';
-import { type ClassDocument, runsIn, type SubmissionGrade } from './class-document.ts';
+import { type ClassDocument, type Copy, runsIn, type SubmissionGrade } from './class-document.ts';
 import { isOpenStray, strayReview } from './stray-uploads.ts';
 
 /** Something that the staff should look at. Only an `incomplete` submission has no score until then. */
@@ -11,6 +11,8 @@ export interface Review {
   id: string;
   what: 'incomplete' | 'build error' | 'untouched' | 'suspect';
   why: string;
+  /** Present if the submission resembles others. */
+  copy?: Copy;
   /** How to settle it; empty if `why` says so. */
   remedy: string;
 }
@@ -37,8 +39,27 @@ export function openReviews({ submissions, summary }: ClassDocument): Review[] {
       .map(incomplete),
     ...graded.filter(hasUnbuiltTest).flatMap(({ id, problem }) => advisory('build error', id, problem)),
     ...graded.flatMap(({ id, untouched }) => advisory('untouched', id, untouched)),
-    ...summary.suspects.flatMap(({ id, reason }) => advisory('suspect', id, reason)),
+    ...summary.suspects.flatMap(({ id, reason, copy }) =>
+      advisory('suspect', id, reason).map((review) => ({ ...review, ...(copy && { copy }) })),
+    ),
   ];
+}
+
+/** The reason for a review, in pieces. Each view names the other students in its own way. */
+export function reviewWords<Name>(
+  { why, copy }: Pick<Review, 'why' | 'copy'>,
+  nameOf: (id: string) => Name,
+): (Name | string)[] {
+  return copy === undefined ? [why] : copyWords(copy, nameOf);
+}
+
+export function copyWords<Name>({ likeness, others, more }: Copy, nameOf: (id: string) => Name): (Name | string)[] {
+  const names = others.flatMap(({ id, isEarlierUpload }, place) => [
+    place === 0 ? ': ' : ', ',
+    nameOf(id),
+    isEarlierUpload ? ' (an earlier upload)' : '',
+  ]);
+  return [likeness, ...names, more > 0 ? `, and ${more} more` : ''];
 }
 
 /** The terminal and the class page list these under "needs review". The other kinds only say why a final score is low. */

@@ -101,9 +101,9 @@ export function sealedSuspects(students: readonly Marked[], stored: Suspects): S
   });
   return students.flatMap(({ storedId = '', grade: { id } }) =>
     [
-      ...(others.get(storedId) ?? []).map(({ reason }) => reason),
+      ...(others.get(storedId) ?? []).map(({ reason }) => ({ reason })),
       ...copies.flatMap(({ likeness, named }) => resemblances(() => likeness, named.get(id))),
-    ].map((reason) => ({ id, reason })),
+    ].map((suspicion) => ({ id, ...suspicion })),
   );
 }
 

@@ -1,5 +1,5 @@
 import { listNames } from '../../base/first-names.ts';
-import { groupBy } from '../../base/group-by.ts';
+import { groupBy, uniqueBy } from '../../base/group-by.ts';
 import type { FailureReport, TestReport } from '../../report/document.ts';
 import { tokenOf } from '../../runner/execution/token.ts';
 import { VERDICTS } from '../../runner/verdict/points.ts';
@@ -7,10 +7,9 @@ import { passesFurtherSeed } from '../../runner/verdict/referee.ts';
 import { plannedRunOfSpec } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
 import { portRunOf, type Recorded, testRunsOf } from '../record/referee-units.ts';
-import { type ClassSummary, runsIn, type SubmissionGrade } from './class-document.ts';
+import { type Copy, runsIn, type SubmissionGrade, type Suspect } from './class-document.ts';
 import { comparedRuns, type Graded, type Others, withSameFiles, withSameRuns } from './copies.ts';
-
-type Suspect = ClassSummary['suspects'][number];
+import { copyWords } from './open-reviews.ts';
 
 /**
  * Submissions that a person should look at, with the reasons, in the order of their ids.
@@ -26,11 +25,11 @@ export function findSuspects(uploads: readonly Graded[], recorded: Recorded): Su
     [
       ...Object.entries(suspicions).flatMap(([what, find]) => {
         const names = find(grade, entry);
-        return names.length === 0 ? [] : `${what}: ${listNames(names)}`;
+        return names.length === 0 ? [] : { reason: `${what}: ${listNames(names)}` };
       }),
       ...resemblances(() => 'has the same files as', sameFiles.get(grade.id)),
       ...resemblances((own) => `behaves in ${runsInWords(own, recorded)} exactly like`, sameRuns.get(grade.id)),
-    ].map((reason) => ({ id: grade.id, reason })),
+    ].map((suspicion) => ({ id: grade.id, ...suspicion })),
   );
 }
 
@@ -99,13 +98,19 @@ function runsInWords(grade: SubmissionGrade, recorded: Recorded): string {
   return `${length} ${length === 1 ? 'run' : 'runs'}`;
 }
 
-export function resemblances(what: (grade: SubmissionGrade) => string, all: readonly Others[] = []): string[] {
-  const lines = all.map(({ own, first, count }) => {
-    const names = first.map(({ grade, isReplaced }) => `${grade.id}${isReplaced ? ' (an earlier upload)' : ''}`);
-    const more = count > first.length ? `, and ${count - first.length} more` : '';
-    return `${own.isReplaced ? 'an earlier upload ' : ''}${what(own.grade)}: ${names.join(', ')}${more}`;
+export function resemblances(
+  what: (grade: SubmissionGrade) => string,
+  all: readonly Others[] = [],
+): Omit<Suspect, 'id'>[] {
+  const suspicions = all.map(({ own, first, count }) => {
+    const copy: Copy = {
+      likeness: `${own.isReplaced ? 'an earlier upload ' : ''}${what(own.grade)}`,
+      others: first.map(({ grade, isReplaced }) => ({ id: grade.id, ...(isReplaced && { isEarlierUpload: true }) })),
+      more: count - first.length,
+    };
+    return { reason: copyWords(copy, (id) => id).join(''), copy };
   });
-  return [...new Set(lines)];
+  return uniqueBy(suspicions, ({ reason }) => reason);
 }
 
 /** Ids of the tests that have such a run. */

@@ -1,17 +1,18 @@
 import { known } from '../../base/assert.ts';
-import { uniqueBy } from '../../base/group-by.ts';
+import { groupBy, uniqueBy } from '../../base/group-by.ts';
 import { shownLine, shownText } from '../../base/shown-text.ts';
 import type { GradingState, StudentView } from '../../report/pages/grading-data.ts';
 import { VERDICTS } from '../../runner/verdict/points.ts';
 import { isHidden } from '../../testkit/lab-test/lab-test.ts';
 import { worded } from '../../testkit/lab-test/worded.ts';
-import { adjustmentLines } from '../grades/adjusted-points.ts';
 import { bonusOf } from '../grades/bonus.ts';
 import { type ClassDocument, isAbsent, type SubmissionGrade } from '../grades/class-document.ts';
-import { isUnfinished, openReviews } from '../grades/open-reviews.ts';
-import { waiversOf } from '../grades/waivers.ts';
+import { classFigures } from '../grades/class-figures.ts';
+import { isUnfinished, openReviews, reviewWords } from '../grades/open-reviews.ts';
+import { shownStudent } from '../grades/shown-student.ts';
 import { pageNames } from '../pages/page-names.ts';
 import { runsOf } from '../pages/test-runs.ts';
+import { isExcused, shownPerson } from '../people/keys.ts';
 import type { ClassResults } from '../record/class-results.ts';
 import { testOfSpec } from '../record/grade-spec.ts';
 import type { ClassEntry, UnitRun } from '../record/journal-record.ts';
@@ -40,14 +41,21 @@ export function readGradedClass(path: string): GradedClass {
 /** @param hasStopped true if nobody is grading into the folder. */
 export function gradingState(graded: GradedClass, { hasStopped }: { hasStopped: boolean }): GradingState {
   const { document, keys, results } = graded;
-  const { run, submissions, summary } = document;
+  const { run, submissions } = document;
+  const { median, basis } = classFigures(document);
+  const names = new Map(submissions.map((grade) => [grade.id, shownPerson(grade)]));
   const concerns = [
-    ...openReviews(document),
+    ...openReviews(document).map((review) => ({
+      ...review,
+      why: reviewWords(review, (id) => names.get(id) ?? id).join(''),
+    })),
     ...submissions.flatMap(({ id, leftOut }) =>
       leftOut.length === 0 ? [] : [{ id, what: 'files left out', why: leftOut.join(', ') }],
     ),
-    ...submissions.flatMap(({ id, status }) =>
-      status === 'missing' ? [{ id, what: 'not handed in', why: 'no submission was found' }] : [],
+    ...submissions.flatMap((grade) =>
+      statusOf(grade, hasStopped) === 'not handed in'
+        ? [{ id: grade.id, what: 'not handed in', why: 'no submission was found' }]
+        : [],
     ),
   ];
   const entries = new Map(results.entries.map((entry) => [entry.id, entry]));
@@ -64,8 +72,12 @@ export function gradingState(graded: GradedClass, { hasStopped }: { hasStopped: 
       unfinished: submissions.filter(isUnfinished).length,
       hasStopped,
       isShard: graded.folder.shard !== undefined,
-      median: summary.median,
-      concerns: concerns.map(({ id, what, why }) => ({ key: keys.get(id) ?? '', what, why: shownText(why, 300) })),
+      median,
+      basis,
+      concerns: [...groupBy(concerns, ({ id }) => id)].map(([id, own]) => ({
+        key: keys.get(id) ?? '',
+        reasons: own.map(({ what, why }) => ({ what, why: shownText(why, 300) })),
+      })),
     },
     error: null,
     ...Object.fromEntries(students.map((student) => [`student ${student.key}`, student])),
@@ -94,19 +106,16 @@ function unconfirmedFailures(code: ClassEntry, { folder: { spec }, results }: Gr
 
 function statusOf(submission: SubmissionGrade, hasStopped: boolean): StudentView['status'] {
   if (isUnfinished(submission)) return hasStopped ? 'unfinished' : 'waiting';
-  return submission.status === 'missing' ? 'not handed in' : submission.status;
+  if (submission.status !== 'missing') return submission.status;
+  return isExcused(submission) ? 'excused' : 'not handed in';
 }
 
 function studentView(
   submission: SubmissionGrade,
   { key, unconfirmed, hasStopped }: { key: string; unconfirmed: StudentView['failures']; hasStopped: boolean },
 ): StudentView {
-  const { id, student, score, points, problem, late } = submission;
+  const { score, points, problem } = submission;
   const bonus = bonusOf(submission);
-  const adjustments = adjustmentLines(submission);
-  const waivers = waiversOf(submission).flatMap(({ rule, spared }) =>
-    spared.length === 0 ? [] : `the code breaks the waived rule ${rule} in ${spared.join(', ')}`,
-  );
   const failures = [...runsOf(submission)].flatMap(([test, runs]) => {
     const { name = '', run } = runs.find((each) => each.run.failure !== null) ?? {};
     return run?.failure && run.failure.kind !== 'build'
@@ -115,17 +124,13 @@ function studentView(
   });
   return {
     key,
-    label: shownLine(student.name ? `${id} (${student.name})` : id),
-    ...(student.group && { group: shownLine(student.group) }),
     status: statusOf(submission, hasStopped),
+    ...shownStudent(submission),
     isAbsent: isAbsent(submission),
-    isAdjusted: adjustments.length > 0,
     score,
     points,
     ...(bonus > 0 && { bonus }),
-    notes: [late?.lateByMs ? late.explanation : null, problem, ...adjustments, ...waivers].flatMap((note) =>
-      note === null ? [] : [shownText(note)],
-    ),
+    problem: problem && shownText(problem),
     failures: uniqueBy([...failures, ...unconfirmed], ({ test }) => test),
   };
 }

@@ -1,24 +1,24 @@
 import { groupBy, groupsOf } from '../../base/group-by.ts';
 import { showNumber } from '../../base/show-number.ts';
-import { shownLine, shownText } from '../../base/shown-text.ts';
+import { shownLine } from '../../base/shown-text.ts';
 import { brokenRule } from '../../report/losses.ts';
 import { machineNote } from '../../report/machine-note.ts';
-import { foldedList, html, type Markup, withCode, withCommas } from '../../report/pages/markup.ts';
+import { foldedList, html, type Markup, withCode } from '../../report/pages/markup.ts';
 import { renderPage } from '../../report/pages/render-page.ts';
 import { sumPoints } from '../../runner/verdict/points.ts';
-import { adjustmentLines, changeText, isReviewed, lossesOf } from '../grades/adjusted-points.ts';
-import { bonusOf } from '../grades/bonus.ts';
-import { type ClassDocument, type ClassSummary, isAbsent } from '../grades/class-document.ts';
-import { countedNoun, countedTests, hasHistogram } from '../grades/class-figures.ts';
+import { changeText, lossesOf } from '../grades/adjusted-points.ts';
+import type { ClassDocument } from '../grades/class-document.ts';
+import { type ClassFigures, classFigures, countedNoun, countedTests } from '../grades/class-figures.ts';
 import { classWarnings } from '../grades/class-warnings.ts';
-import { HOW_TO_ADJUST, isUnfinished, needsReview, openReviews, type Review } from '../grades/open-reviews.ts';
-import { secondLooks } from '../grades/second-looks.ts';
 import { shownTitle } from '../grades/shown-title.ts';
+import { withheldTests } from '../grades/student-view.ts';
 import { classWaivers } from '../grades/waivers.ts';
-import { shownPerson } from '../people/keys.ts';
 import { heatMap } from './heat-map.ts';
+import { hiddenTestsSection } from './hidden-tests.ts';
 import { rankingTables } from './ranking-tables.ts';
+import { reviewSections } from './review-sections.ts';
 import { fact, runFacts } from './run-facts.ts';
+import { type Link, linkTo } from './student-markup.ts';
 import { unreadValues } from './unread-values.ts';
 
 const HISTOGRAM_WIDTH = 720;
@@ -34,7 +34,8 @@ const HISTOGRAM_LEFT = 22;
  * @param hrefs id of a submission → address of its page, relative to this one.
  */
 export function classPage(document: ClassDocument, hrefs: ReadonlyMap<string, string>): string {
-  const { run, summary } = document;
+  const { run } = document;
+  const figures = classFigures(document);
   const machine = machineNote(...document.submissions.map(({ report }) => report));
   const waived = classWaivers(document)
     .map(({ rule }) => rule)
@@ -42,18 +43,18 @@ export function classPage(document: ClassDocument, hrefs: ReadonlyMap<string, st
   const link = linkTo(document, hrefs);
   const body = html`<header>
 <h1>${run.course}</h1>
-${tiles(document)}
+${tiles(document, figures)}
 ${runFacts(run, document.submissions, waived ? [fact('Waived rules', waived)] : [])}${machine === undefined ? undefined : html`<p>${machine}</p>`}${classWarnings(document).map((warning) => html`<p><b>Warning:</b> ${withCode(warning)}</p>`)}
 </header>
 <main>
-${needsALook(document, link)}${secondLookSection(document, link)}${adjustmentsSection(document, link)}${waiversSection(document, link)}
-${hasHistogram(summary) ? histogram(summary) : undefined}
+${reviewSections(document, link)}
+${figures.hasHistogram ? histogram(figures) : undefined}
 <section aria-labelledby="map">
 <h2 id="map">Tests × submissions</h2>
 <noscript><p>The map needs JavaScript. The pages of the submissions, in the folder <code>submissions</code>, do not.</p></noscript>
 <div id="heat-map"></div>
 </section>
-${brokenRules(document, link)}${unreadValues(document, link)}${passRates(document)}${rankingTables(document, link)}
+${hiddenTestsSection(document)}${brokenRules(document, link)}${unreadValues(document, link)}${passRates(document)}${rankingTables(document, link)}
 </main>`;
   return renderPage({
     title: `${run.course} · ${shownLine(run.id)}`,
@@ -63,29 +64,29 @@ ${brokenRules(document, link)}${unreadValues(document, link)}${passRates(documen
   });
 }
 
-function tiles(document: ClassDocument): Markup {
-  const { submissions, graded, incomplete, missing, mean, median } = document.summary;
-  const points = Math.max(0, ...document.submissions.map((submission) => submission.points));
-  const bonus = document.submissions.some((grade) => bonusOf(grade) > 0) ? ' (bonus included)' : '';
+function tiles(
+  document: ClassDocument,
+  { graded, incomplete, missing, excused, mean, median, basis }: ClassFigures,
+): Markup {
+  const { submissions } = document;
+  const points = Math.max(0, ...submissions.map((submission) => submission.points));
   const score = (value: number | null) => (value === null ? '–' : showNumber(value, 2));
   const all: readonly (readonly [string, string])[] = [
-    [countedNoun(document), showNumber(submissions)],
+    [countedNoun(document), showNumber(submissions.length)],
     ['graded', showNumber(graded)],
     ['incomplete', showNumber(incomplete)],
-    [
-      document.submissions.some((grade) => grade.isAbsent) ? 'not handed in, no score' : 'not handed in',
-      showNumber(missing),
-    ],
-    [`mean of ${showNumber(points, 2)}${bonus}`, score(mean)],
-    [`median${bonus}`, score(median)],
+    [submissions.some((grade) => grade.isAbsent) ? 'not handed in, no score' : 'not handed in', showNumber(missing)],
+    ...(excused > 0 ? [['excused', showNumber(excused)] as const] : []),
+    [`mean of ${showNumber(points, 2)}`, score(mean)],
+    ['median', score(median)],
   ];
-  return html`<ul class="tiles">${all.map(([name, value]) => html`<li><b>${value}</b> ${name}</li>`)}</ul>`;
+  return html`<ul class="tiles">${all.map(([name, value]) => html`<li><b>${value}</b> ${name}</li>`)}</ul>${basis && mean !== null ? html`<p class="note">Mean and median: ${basis}.</p>` : undefined}`;
 }
 
 /**
  * The scores of the class, with mean and median. The same figures are in the picture's description for screen readers.
  */
-function histogram({ histogram: buckets, mean, median }: ClassSummary): Markup | undefined {
+function histogram({ histogram: buckets, mean, median }: ClassFigures): Markup | undefined {
   const most = Math.max(0, ...buckets.map(({ count }) => count));
   const from = buckets[0]?.from ?? 0;
   const to = buckets.at(-1)?.to ?? 0;
@@ -133,7 +134,7 @@ function round(length: number): string {
 function passRates(document: ClassDocument): Markup | undefined {
   const tests = countedTests(document);
   if (tests.length === 0) return undefined;
-  const withheld = new Set(document.submissions[0]?.tests.flatMap(({ id, isWithheld }) => (isWithheld ? id : [])));
+  const withheld = withheldTests(document);
   return html`<section aria-labelledby="tests">
 <h2 id="tests">Tests, hardest first</h2>
 <div class="scroll"><table class="sortable rates">
@@ -157,14 +158,6 @@ function shareBar(share: number): Markup {
 
 function percent(share: number): string {
   return `${(share * 100).toFixed(0)} %`;
-}
-
-function linkTo({ submissions }: ClassDocument, hrefs: ReadonlyMap<string, string>): Link {
-  const names = new Map(submissions.map((grade) => [grade.id, shownPerson(grade)]));
-  return (id) => {
-    const name = html`<bdi>${shownLine(names.get(id) ?? id)}</bdi>`;
-    return hrefs.has(id) ? html`<a href="${hrefs.get(id)}">${name}</a>` : name;
-  };
 }
 
 /** The rules that have failed tests, the one that most students break first. */
@@ -196,92 +189,4 @@ function brokenRules(document: ClassDocument, link: Link): Markup | undefined {
 </tbody></table></div>
 <p>To make a rule a warning for everybody, add its id to <code>waive</code> in the config, and run <code>labs regrade RUN --recount</code>. A test that cannot continue after that rule still fails.</p>
 </section>`;
-}
-
-/** Makes a student's name a link to their page. */
-export type Link = (id: string) => Markup;
-
-/** The student's page has the whole text. */
-const WHY_CHARS_MAX = 800;
-
-/** The submissions that a person has to look at. Those that are still being graded are counted, not listed. */
-function needsALook(document: ClassDocument, link: Link): Markup {
-  const { submissions } = document;
-  const reviews = openReviews(document);
-  const rows = reviews.filter(needsReview).map(row);
-  const unrun = tableSection(
-    'unrun',
-    'Graded, with code that is untouched or does not build',
-    reviews.filter((review) => !needsReview(review)).map(row),
-  );
-  const missing = submissions.filter(isAbsent);
-  const partly = submissions.filter(({ leftOut }) => leftOut.length > 0);
-  const unfinished = submissions.filter(isUnfinished).length;
-  const blocks = [
-    unfinished > 0 &&
-      html`<p>Not all tests have run yet: ${unfinished} of ${submissions.length} submissions have no score until then.</p>`,
-    rows.length > 0 &&
-      html`<div class="scroll short"><table class="look">
-<thead><tr><th scope="col">Submission</th><th scope="col">What</th><th scope="col">Why, and how to settle it</th></tr></thead>
-<tbody>${rows}
-</tbody></table></div>
-<p class="note">${withCode(HOW_TO_ADJUST)}</p>`,
-    missing.length > 0 &&
-      html`<details class="missing"><summary>${missing.length} not handed in: no submission of theirs was found</summary>
-<p>${withCommas(missing.map(({ id }) => link(id)))}</p></details>`,
-    partly.length > 0 &&
-      html`<details class="missing"><summary>${partly.length} with files that were not graded</summary>
-<ul>${partly.map(({ id, leftOut }) => html`<li>${link(id)}: ${shownLine(leftOut.join(', '), 300)}</li>`)}</ul></details>`,
-  ].filter((block) => block !== false);
-  const content = blocks.length > 0 ? blocks : html`<p>No submissions need review.</p>`;
-  return html`<section aria-labelledby="look"><h2 id="look">Needs review${rows.length > 0 ? `: ${rows.length}` : ''}</h2>${content}</section>${unrun}`;
-
-  function row({ id, what, why, remedy }: Review, place: number, all: readonly Review[]): Markup {
-    const isSettledAsAbove = remedy === all[place - 1]?.remedy;
-    const [first = '', ...rest] = shownText(why, WHY_CHARS_MAX).split('\n');
-    return html`
-<tr><th scope="row">${link(id)}</th><td><span class="status ${what.replaceAll(' ', '-')}">${what}</span></td>
-<td>${first}${rest.length === 0 ? undefined : html`<pre>${rest.join('\n')}</pre>`}${remedy === '' ? undefined : html`<p class="remedy">${isSettledAsAbove ? 'settle it as above' : withCode(remedy)}</p>`}</td></tr>`;
-  }
-}
-
-/** Undefined if there are no rows. */
-function tableSection(id: string, title: string, rows: readonly Markup[], note?: string): Markup | undefined {
-  if (rows.length === 0) return undefined;
-  return html`<section aria-labelledby="${id}">
-<h2 id="${id}">${title}</h2>
-<div class="scroll short"><table class="look"><tbody>${rows}
-</tbody></table></div>${note && html`<p class="note">${note}</p>`}
-</section>`;
-}
-
-/** The submissions that keep their scores, but that the staff may want to read. */
-function secondLookSection(document: ClassDocument, link: Link): Markup | undefined {
-  const rows = document.submissions.flatMap((grade) => {
-    const reasons = secondLooks(grade).map((reason) => html`<p>${shownLine(reason, WHY_CHARS_MAX)}</p>`);
-    return reasons.length === 0 ? [] : html`<tr><th scope="row">${link(grade.id)}</th><td>${reasons}</td></tr>`;
-  });
-  return tableSection('second-look', 'Worth a second look', rows, 'These submissions keep their scores.');
-}
-
-/** The staff's decisions, each with the suspicions that it has answered. */
-function adjustmentsSection(document: ClassDocument, link: Link): Markup | undefined {
-  const rows = document.submissions
-    .filter((grade) => adjustmentLines(grade).length > 0)
-    .map((grade) => {
-      const answered = document.summary.suspects.filter(({ id }) => id === grade.id && isReviewed(grade));
-      return html`
-<tr><th scope="row">${link(grade.id)}</th><td>${adjustmentLines(grade).map((line) => html`<p>${line}</p>`)}${answered.map(({ reason }) => html`<p class="remedy">${reason}</p>`)}</td></tr>`;
-    });
-  return tableSection('adjustments', 'Adjustments', rows);
-}
-
-/** Whom each waiver has helped. */
-function waiversSection(document: ClassDocument, link: Link): Markup | undefined {
-  const rows = classWaivers(document).map(({ rule, students }) => {
-    const names = students.map(({ id, spared }) => html`${link(id)} (${spared.join(', ')})`);
-    return html`
-<tr><th scope="row"><span class="id">${rule}</span></th><td>${names.length === 0 ? 'nobody' : foldedList(names)}</td></tr>`;
-  });
-  return tableSection('waivers', 'Waivers', rows, 'These students break a waived rule in a test that passes anyway.');
 }

@@ -1,22 +1,23 @@
-import { showNumber } from '../../base/show-number.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { showMeasure } from '../../report/measures.ts';
 import { html, type Markup } from '../../report/pages/markup.ts';
 import type { ClassDocument } from '../grades/class-document.ts';
 import { rankingsOf } from '../grades/rankings.ts';
+import { foldedTable } from './folded-table.ts';
+import { type Link, notedScore } from './student-markup.ts';
 
 /** A table for each measure. It has the scores, too, because cheap code may fail other tests. */
-export function rankingTables(document: ClassDocument, link: (id: string) => Markup): Markup | undefined {
+export function rankingTables(document: ClassDocument, link: Link): Markup | undefined {
   const tables = rankingsOf(document).map(({ title, isHigherBetter, places }) => {
-    const rows = places.map(
-      ({ rank, grade, measure }) => html`
-<tr><td>${rank}</td><th scope="row">${link(grade.id)}</th><td>${showMeasure(measure)}</td><td>${showNumber(grade.earned, 2)} of ${showNumber(grade.points, 2)}</td></tr>`,
-    );
+    const items = places.map(({ rank, grades, measure }) => {
+      const ofPlace = html`<td rowspan="${grades.length}">${rank}</td><td rowspan="${grades.length}">${showMeasure(measure)}</td>`;
+      return html`${grades.map(
+        (grade, member) =>
+          html`<tr>${member === 0 ? ofPlace : undefined}<th scope="row">${link(grade.id)}</th><td>${notedScore(grade)}</td></tr>`,
+      )}`;
+    });
     return html`<h3>${shownLine(title)}</h3>
-<div class="scroll short"><table class="rules">
-<thead><tr><th scope="col">Rank</th><th scope="col">Submission</th><th scope="col">Mean, ${isHigherBetter ? 'higher' : 'lower'} is better</th><th scope="col">Points</th></tr></thead>
-<tbody>${rows}
-</tbody></table></div>`;
+${foldedTable('ranking', ['Rank', `Mean, ${isHigherBetter ? 'higher' : 'lower'} is better`, 'Submission', 'Score'], items)}`;
   });
   if (tables.length === 0) return undefined;
   return html`<section aria-labelledby="rankings">

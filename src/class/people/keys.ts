@@ -34,6 +34,11 @@ export function shownPerson({ id, student: { name } }: Person): string {
   return name === undefined || name === id ? id : `${id} (${name})`;
 }
 
+/** True if the staff have excused a student from the assignment, whose score then counts nowhere. */
+export function isExcused({ student }: Pick<Person, 'student'>): boolean {
+  return student.excused === 'yes';
+}
+
 /** A key without what file systems and spreadsheets change: letter case, the form of accents, zeros around a number. */
 export function foldedKey(key: string): string {
   return key

@@ -10,9 +10,10 @@ import { overridesForAnyConfig, replayLine } from '../../runner/execution/replay
 import { describeRuling } from '../../runner/verdict/registry.ts';
 import { isHidden, isScenario } from '../../testkit/lab-test/lab-test.ts';
 import { showScenarioLine } from '../../testkit/lab-test/user-scenario.ts';
-import { adjustmentLines, lacksVerdict, lossesOf } from '../grades/adjusted-points.ts';
+import { lacksVerdict, lossesOf } from '../grades/adjusted-points.ts';
 import { markOfGrade } from '../grades/bonus.ts';
-import type { SubmissionGrade } from '../grades/class-document.ts';
+import type { SubmissionGrade, TestGrade } from '../grades/class-document.ts';
+import { scoreNotes } from '../grades/shown-student.ts';
 import { gradeSubmission } from '../grades/submission-grade.ts';
 import { markTests } from '../grades/test-marks.ts';
 import { findStudent } from '../people/find-student.ts';
@@ -80,7 +81,7 @@ export function studentCase(folder: RunFolder, results: ClassResults, who: strin
     const errors = failure?.kind === 'build' && spec.handout?.hasHidden ? failure.actual.split('\n') : [];
     return [
       '',
-      `${testId}: ${test.earned} of ${test.points}, passed with ${test.passed} of ${test.runs} seeds`,
+      testHeading(test),
       ...(isHidden(plannedRun.test) || errors.length > 0 ? [`  ${DO_NOT_PASS_ON}`] : []),
       ...[failure?.message ?? '', ...(failure?.scenario ? [showScenarioLine(failure.scenario)] : []), ...errors].map(
         (line) => `  ${shownLine(line)}`,
@@ -92,6 +93,13 @@ export function studentCase(folder: RunFolder, results: ClassResults, who: strin
     ];
   });
   return { lines: [...factLines(entry, grade, { code, rulings }), ...runs], units };
+}
+
+/** The heading of a test that has lost points. */
+export function testHeading({ id, earned, points, passed, runs, status }: TestGrade): string {
+  const outcome =
+    passed > 0 ? `passed with ${passed} of ${runs} seeds` : status === 'incomplete' ? 'no verdict' : 'failed';
+  return shownLine(`${id}: ${earned} of ${points}, ${outcome}`);
 }
 
 function factLines(
@@ -109,7 +117,9 @@ function factLines(
     late && `  lateness   ${late.explanation}`,
     leftOut.length > 0 && `  left out   ${leftOut.join(', ')}`,
     problem && `  problem    ${problem}`,
-    ...adjustmentLines(grade).map((line) => `  adjusted   ${line}`),
+    ...scoreNotes(grade).flatMap(({ kind, lines }) =>
+      kind === 'late' && late ? [] : lines.map((line) => `  ${kind.padEnd(11)}${line}`),
+    ),
     ...rulings.map((name) => `  ruling     ${describeRuling(name)}`),
   ];
   return facts.flatMap((line) => (line ? shownText(line) : []));
@@ -122,10 +132,6 @@ function storedReasons(grade: SubmissionGrade, folder: RunFolder): string[] {
   return lost.flatMap(({ test, run, headline, facts }) => {
     const hidden = run?.failure?.kind === HIDDEN ? failures.find(({ testId }) => testId === test.id) : undefined;
     const told = hidden ? [DO_NOT_PASS_ON, hidden.message] : accountText({ headline, facts }).split('\n');
-    return [
-      '',
-      shownLine(`${test.id}: ${test.earned} of ${test.points}, passed with ${test.passed} of ${test.runs} seeds`),
-      ...[...told, ...(test.evidence ?? [])].map((line) => `  ${shownLine(line)}`),
-    ];
+    return ['', testHeading(test), ...[...told, ...(test.evidence ?? [])].map((line) => `  ${shownLine(line)}`)];
   });
 }

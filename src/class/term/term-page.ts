@@ -2,6 +2,7 @@ import { showNumber } from '../../base/show-number.ts';
 import { markOfScore, scoreText, shortMark } from '../../report/mark.ts';
 import { html, type Markup } from '../../report/pages/markup.ts';
 import { renderPage } from '../../report/pages/render-page.ts';
+import { foldedTable } from '../pages/folded-table.ts';
 import { pageNames } from '../pages/page-names.ts';
 import { shownPerson } from '../people/keys.ts';
 import type { TermDocument, TermMark, TermRow } from './term-document.ts';
@@ -38,7 +39,7 @@ export function termPage({ course, assignments, students }: TermDocument, termHr
 <main>
 <section aria-labelledby="look">
 <h2 id="look">Needs review</h2>
-${open.length === 0 ? html`<p>No grades need review.</p>` : html`<div class="scroll short"><table class="look"><thead><tr><th scope="col">Student</th><th scope="col">Assignment</th><th scope="col">Reason</th></tr></thead><tbody>${open}</tbody></table></div>`}
+${open.length === 0 ? html`<p>No grades need review.</p>` : foldedTable('look', ['Student', 'Assignment', 'Reason'], open)}
 </section>
 <section aria-labelledby="marks">
 <h2 id="marks">Grades</h2>

@@ -1,4 +1,6 @@
-/** The messages between the staff's page of `labs ui` and its server. This file imports nothing, because both use it. */
+/** The messages between the staff's page of `labs ui` and its server. This file has only types, because both use it. */
+
+import type { ShownStudent } from './shown-student.ts';
 
 export interface GradingState {
   /** Null until the folder has been read. */
@@ -21,27 +23,25 @@ export interface ClassOverview {
   /** True if the folder has only a share of the runs. */
   isShard: boolean;
   median: number | null;
-  /** The things that a person has to look at, the most urgent first. */
-  concerns: readonly { key: string; what: string; why: string }[];
+  /** What the median includes and leaves out; may be empty. */
+  basis: string;
+  /** The students whom a person has to look at, the most urgent first. */
+  concerns: readonly { key: string; reasons: readonly { what: string; why: string }[] }[];
 }
 
-export interface StudentView {
+export interface StudentView extends ShownStudent {
   /** Names the student in addresses. It is the file name of the student's page in the report. */
   key: string;
-  /** Id and name. */
-  label: string;
-  group?: string;
   /** `unfinished`: runs are still to come, but grading has stopped. */
-  status: 'graded' | 'incomplete' | 'not handed in' | 'waiting' | 'unfinished';
+  status: 'graded' | 'incomplete' | 'not handed in' | 'excused' | 'waiting' | 'unfinished';
   /** True if the student has handed in nothing, even if the staff have given a score. */
   isAbsent: boolean;
-  isAdjusted: boolean;
   score: number | null;
   points: number;
   /** The part of the score that is a bonus; absent if there is none. */
   bonus?: number;
-  /** Lateness, the reason why the code was not read or built, adjustments, and the waivers that have helped. */
-  notes: readonly string[];
+  /** The reason why the code was not read or built, or needs review. */
+  problem: string | null;
   /** For each test that has failed, its first run that did. An unconfirmed one waits for its repeat. */
   failures: readonly { test: string; seed: string; message: string; isConfirmed: boolean }[];
 }

@@ -1,5 +1,7 @@
+import type { ShownStudent } from './shown-student.ts';
+
 /**
- * The data from which the script of the class page draws the map of tests × submissions. This file imports nothing,
+ * The data from which the script of the class page draws the map of tests × submissions. This file has only types,
  * because both the page's maker and its script use it.
  */
 export interface HeatMapData {
@@ -16,27 +18,24 @@ export interface HeatMapTest {
   hardness: number;
   /** Fragment of the address that leads to the test in any submission's page. */
   anchor: string;
+  /** Present if those pages leave the test out. The anchor is then in the class's page. */
+  isWithheld?: true;
 }
 
-export interface HeatMapRow {
+export interface HeatMapRow extends ShownStudent {
   id: string;
-  /** The student's name; may be empty. */
-  name: string;
-  group?: string;
   /** Address of the submission's page. */
   href: string;
   status: 'graded' | 'incomplete' | 'missing';
   score: number | null;
   /** Present if the score includes a bonus: the two apart, as `27 + 6 bonus`. */
   scoreText?: string;
-  /** The staff's decisions in words; absent without any. */
-  adjustments?: readonly string[];
   /** Present if the student has handed in nothing. Such a row has no cells. */
   isAbsent?: true;
   /** One {@link CellCode} per test. */
   cells: string;
   /** Column → reason, for tests that did not pass. */
-  notes: Readonly<Record<number, string>>;
+  reasons: Readonly<Record<number, string>>;
 }
 
 /** The code of a cell, which carries the meaning without colour. */

@@ -34,8 +34,16 @@ test.skipIf(!HAS_SANDBOX)('a disguised copy is listed, and exports name it until
   expect(stderr.match(/no security updates/g) ?? []).toHaveLength(isOld ? 1 : 0);
   expect(desk.scores()).toEqual({ copy: 4, original: 4, stub: 0, 'other-stub': 0 });
   expect(gradesIn(desk.folder, 'run').summary.suspects).toEqual([
-    { id: 'copy', reason: expect.stringMatching(/exactly like: original$/) },
-    { id: 'original', reason: expect.stringMatching(/exactly like: copy$/) },
+    {
+      id: 'copy',
+      reason: expect.stringMatching(/exactly like: original$/),
+      copy: expect.objectContaining({ others: [{ id: 'original' }] }),
+    },
+    {
+      id: 'original',
+      reason: expect.stringMatching(/exactly like: copy$/),
+      copy: expect.objectContaining({ others: [{ id: 'copy' }] }),
+    },
   ]);
 
   const namedBy = async (command: string) => (await desk.labs(command)).stderr.match(/(?<=^ {2})\S+(?=: behaves)/gm);

@@ -44,8 +44,16 @@ describe.skipIf(!hasGo())('a class with a changed handout of MIT', () => {
     appendFileSync(join(cwd, 'class/bob/src/raft/raft.go'), '\n// My own work.\n');
     await labs([...GRADE, '--handout', 'handout'], { cwd });
     expect(gradesIn(cwd, 'run').summary.suspects).toEqual([
-      { id: 'ann', reason: expect.stringMatching(/exactly like: bob$/) },
-      { id: 'bob', reason: expect.stringMatching(/exactly like: ann$/) },
+      {
+        id: 'ann',
+        reason: expect.stringMatching(/exactly like: bob$/),
+        copy: expect.objectContaining({ others: [{ id: 'bob' }] }),
+      },
+      {
+        id: 'bob',
+        reason: expect.stringMatching(/exactly like: ann$/),
+        copy: expect.objectContaining({ others: [{ id: 'ann' }] }),
+      },
     ]);
   });
 

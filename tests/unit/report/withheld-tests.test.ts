@@ -1,6 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { feedbackOf } from '../../../src/class/gradebooks/feedback.ts';
+import { classPages } from '../../../src/class/pages/class-pages.ts';
+import { heatMap } from '../../../src/class/pages/heat-map.ts';
 import { submissionPage } from '../../../src/class/pages/submission-page.ts';
 import { testOfSpec } from '../../../src/class/record/grade-spec.ts';
 import { makeDocument } from '../../../src/report/document.ts';
@@ -54,7 +56,15 @@ function seenByStudent(statuses, visibility) {
     tests.slice(0, IDS.length).map(({ score }) => score),
     'withheld tests still count',
   ).toEqual(statuses.map((each) => Number(each === 'passed')));
-  const graded = classOf([{ id: 'ann', fate: ({ testId }) => statuses[IDS.indexOf(testId)] }], spec);
+  // The results decide whether the deduction is cut short at 0, and whether the bonus is outdated.
+  const judged = Object.fromEntries(IDS.map((id) => [id, 1]));
+  const adjustments = [
+    { points: -3, reason: 'style' },
+    { points: 0.5, reason: 'report', results: judged },
+  ].map((each) => ({ ...each, digest: 'code of ann' }));
+  const fate = ({ testId }) => statuses[IDS.indexOf(testId)];
+  const firstFacts = ({ testId }) => ({ measures: [{ name: `cost of ${testId}`, value: 7 }] });
+  const graded = classOf([{ id: 'ann', fate, adjustments, firstFacts }], spec);
   return {
     gradescope: { ...gradescope, tests: tests.filter((test) => test.visibility === 'visible') },
     others: PLATFORMS.map(render),
@@ -77,9 +87,27 @@ checkProperty(
       const [before, after] = [some, others].map(([first, last]) => seenByStudent([first, ...open, last], visibility));
       expect(after).toEqual(before);
       expect(after.page).toContain('kv/TestPut');
+      expect(after.page).not.toContain('Secret');
+      expect(after.page.includes('cost of kv/TestPut (kv/TestPut)</bdi>: <b>7</b>')).toBe(open[0] === 'passed');
+      for (const text of [after.page, after.feedback])
+        expect(text).toMatch(/added 0.5 points: report.*deducted 3 points: style/s);
     },
   ),
   60,
+);
+
+test.each([[WITHHELD], [[]]])(
+  'with %j withheld, each cell of the map leads somewhere, and the staff learn how to see a hidden failure',
+  (withheld) => {
+    const document = classOf([{ id: 'ann', fate: () => 'failed' }], { ...spec, withheld });
+    const pages = new Map(classPages(document));
+    const { tests, submissions } = heatMap(document, new Map());
+    for (const [column, { id, anchor, isWithheld }] of tests.entries()) {
+      expect(pages.get(isWithheld ? 'index.html' : 'submissions/ann.html')).toContain(`id="${anchor}"`);
+      expect(submissions[0].reasons[column].includes('labs verify RUN --student ann')).toBe(WITHHELD.includes(id));
+    }
+    expect(pages.get('index.html')).toContain('<code>labs verify RUN --student ID</code>');
+  },
 );
 
 const UNBUILT = { status: 'build-error', failure: { ...run('failed').failure, kind: 'build' } };

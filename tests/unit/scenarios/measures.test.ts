@@ -130,9 +130,10 @@ test.for([
 ] as const)('a ranking with %j has only graded submissions, and equal values share a rank', ([order, expected]) => {
   const submissions = Object.entries({ a: 10, b: 9, c: 9, unreviewed: 1 }).map(([id, value]) => ({
     id,
+    student: {},
     status: id === 'unreviewed' ? 'incomplete' : 'graded',
     measures: [{ test: 'cost/a', name: 'rate', value, ...order }],
   }));
   const [{ places }] = rankingsOf({ submissions });
-  expect(places.map(({ rank, grade }) => `${rank} ${grade.id}`).join(', ')).toBe(expected);
+  expect(places.map(({ rank, grades }) => `${rank} ${grades[0].id}`).join(', ')).toBe(expected);
 });

@@ -2,9 +2,9 @@ import { render } from 'preact';
 import { useState } from 'preact/hooks';
 import { showNumber } from '../../../base/show-number.ts';
 import type { StudentView } from '../grading-data.ts';
+import { findsStudent } from './finds-student.ts';
 import { Overview, unconfirmedText } from './grading/overview.tsx';
 import { type GradingServer, Student } from './grading/student.tsx';
-import { hasText } from './has-text.ts';
 import { address, goTo } from './live/address.ts';
 import { Server } from './live/server.ts';
 import { useKeys } from './live/use-keys.ts';
@@ -19,8 +19,10 @@ function App({ server }: { server: GradingServer }) {
   const state = server.state.value;
   const students = state?.overview?.students.flatMap((key) => state[`student ${key}`] ?? []) ?? [];
   const listed = students.filter(
-    ({ label, group = '', status, failures }) =>
-      hasText(`${label} ${group}`, filter) || status === filter || failures.some(({ test }) => test === filter),
+    (student) =>
+      findsStudent(filter, student) ||
+      student.status === filter ||
+      student.failures.some(({ test }) => test === filter),
   );
   if (isByScore) listed.sort((a, b) => (a.score ?? -1) - (b.score ?? -1));
   const open = students.find(({ key }) => key === address.value);
@@ -80,7 +82,7 @@ function App({ server }: { server: GradingServer }) {
 }
 
 function Line({
-  student: { key, label, status, isAbsent, isAdjusted, score, points, bonus = 0, failures },
+  student: { key, label, group, notes, status, isAbsent, score, points, bonus = 0, failures },
   isOpen,
 }: {
   student: StudentView;
@@ -88,15 +90,16 @@ function Line({
 }) {
   const required = Math.round(((score ?? 0) - bonus) * 100) / 100;
   const remarks = [
+    group !== undefined && `group ${group}`,
     isAbsent && score !== null && 'not handed in',
     failures.length > 0 && `${failures.length} failed${unconfirmedText(failures)}`,
-    isAdjusted && 'adjusted',
-  ].filter(Boolean);
+    ...notes.map((note) => note.label),
+  ].filter((remark) => remark && remark !== status);
   return (
     <a href={`#${key}`} aria-current={isOpen}>
       <span class="who">
         <bdi class="one-line">{label}</bdi>
-        {remarks.length === 0 ? null : <small class="one-line">{remarks.join(', ')}</small>}
+        {remarks.length === 0 ? null : <small>{remarks.join(', ')}</small>}
       </span>
       {score === null ? (
         <span class={`status ${status.replaceAll(' ', '-')}`}>{status}</span>

@@ -1,8 +1,8 @@
 import { known } from '../../../base/assert.ts';
 import type { CellCode, HeatMapData, HeatMapRow, HeatMapTest } from '../heat-map-data.ts';
 import { element } from './element.ts';
+import { findsStudent } from './finds-student.ts';
 import { moveByArrows } from './grid-keys.ts';
-import { hasText } from './has-text.ts';
 
 /** Code → class and meaning, from the worst to the best. The letter of the code makes a cell readable without colour. */
 const CELLS: Readonly<Record<CellCode, readonly [name: string, words: string]>> = {
@@ -32,9 +32,6 @@ interface View {
 /** Rows are drawn as the reader scrolls towards them. A browser needs seconds for all cells of a large class. */
 const ROWS_AT_ONCE = 60;
 
-/** Stands before a score that the staff have adjusted. */
-const ADJUSTED = '*';
-
 interface DrawnRow {
   row: HeatMapRow;
   line: HTMLTableRowElement;
@@ -56,19 +53,21 @@ export function drawHeatMap(place: HTMLElement, data: HeatMapData): void {
   const corner = sortHead('Submission');
   const scoreHead = sortHead('Score');
   const body = element('tbody', {});
-  const hasBonus = data.submissions.some(({ scoreText }) => scoreText !== undefined);
   const widths = ['submission', 'score', ...data.tests.map(() => 'test')].map((kind) =>
     element('col', { class: kind }),
   );
   const table = element(
     'table',
-    { class: hasBonus ? 'map with-bonus' : 'map' },
+    { class: 'map' },
     element('colgroup', {}, ...widths),
     element('thead', {}, partLine, testLine),
     body,
   );
   table.style.setProperty('--tests', String(data.tests.length));
-  table.style.setProperty('--name-chars', String(Math.max(0, ...heads.map(({ textContent }) => textContent.length))));
+  const longest = (texts: readonly string[]) => String(Math.max(0, ...texts.map(({ length }) => length)));
+  table.style.setProperty('--name-chars', longest(heads.map(({ textContent }) => textContent)));
+  table.style.setProperty('--student-chars', longest(data.submissions.map((row) => studentHead(row).textContent)));
+  table.style.setProperty('--score-chars', longest(data.submissions.map((row) => scoreCell(row).textContent)));
   const status = element('output', { class: 'told', 'aria-live': 'polite' });
   const frame = element('div', { class: 'frame', tabindex: '-1' }, table);
 
@@ -126,7 +125,7 @@ export function drawHeatMap(place: HTMLElement, data: HeatMapData): void {
     const compare = [rowOrders.id, rowOrders.score][sortedBy] ?? rowOrders.test(sortedBy - 2);
     const words = view.words.trim();
     wanted = data.submissions
-      .filter((row) => hasText(labelOf(row), words))
+      .filter((row) => findsStudent(words, row))
       .sort((a, b) => (isDown ? -1 : 1) * compare(a, b) || rowOrders.id(a, b));
     found.textContent = words === '' ? '' : `${wanted.length} of ${data.submissions.length}`;
     rows = [];
@@ -144,7 +143,7 @@ export function drawHeatMap(place: HTMLElement, data: HeatMapData): void {
     if (drawn === undefined || test === undefined) return;
     const { row } = drawn;
     const words = CELLS[codeAt(row, column)][1];
-    const why = row.notes[column];
+    const why = row.reasons[column];
     const name = test.title === '' ? test.id : `${test.id} (${test.title})`;
     status.textContent = `${row.id}, ${name}: ${words}${why === undefined ? '' : `; ${why}`}`;
   }
@@ -185,26 +184,34 @@ function codeAt({ id, cells }: HeatMapRow, column: number): CellCode {
   return known(cells[column], `cell ${column} in the row of ${id}`) as CellCode;
 }
 
-/** `103 (Cleo), group red` */
-function labelOf({ id, name, group }: HeatMapRow): string {
-  return `${name === '' || name === id ? id : `${id} (${name})`}${group === undefined ? '' : `, group ${group}`}`;
+function studentHead({ href, label, group }: HeatMapRow): HTMLTableCellElement {
+  const link = element('a', { href }, element('bdi', {}, label));
+  const more =
+    group === undefined ? [] : [' ', element('small', { class: 'group' }, 'group ', element('bdi', {}, group))];
+  return element('th', { scope: 'row', class: 'submission' }, link, ...more);
+}
+
+function scoreCell({ status, score, scoreText, notes }: HeatMapRow): HTMLTableCellElement {
+  const shown = score !== null ? (scoreText ?? String(score)) : status === 'missing' ? '–' : status;
+  const labels = notes.flatMap(({ label, lines }) => [
+    element('small', { class: 'noted', title: lines.join('\n') }, label),
+    ' ',
+  ]);
+  return element('td', { class: `score ${status}` }, ...labels, element('span', { class: 'points' }, shown));
 }
 
 function drawRow(row: HeatMapRow, tests: readonly HeatMapTest[]): DrawnRow {
-  const { href, status, score, scoreText, adjustments, isAbsent } = row;
-  const link = element('a', { href, title: labelOf(row) }, element('bdi', {}, labelOf(row)));
-  const head = element('th', { scope: 'row', class: 'submission' }, link);
-  const shown = score !== null ? (scoreText ?? String(score)) : status === 'missing' ? '–' : status;
-  const mark = adjustments ? [element('abbr', { title: adjustments.join('\n') }, ADJUSTED), ' '] : [];
-  const line = element('tr', {}, head, element('td', { class: `score ${status}` }, ...mark, shown));
+  const { href, notes, isAbsent } = row;
+  const line = element('tr', {}, studentHead(row), scoreCell(row));
   if (isAbsent) {
-    line.append(element('td', { class: 'absent', colspan: String(tests.length) }, 'not handed in'));
+    const words = notes.some(({ kind }) => kind === 'excused') ? 'nothing to grade' : 'not handed in';
+    line.append(element('td', { class: 'absent', colspan: String(tests.length) }, words));
     return { row, line, cells: [] };
   }
-  const cells = tests.map(({ anchor }, column) => {
+  const cells = tests.map(({ anchor, isWithheld }, column) => {
     const code = codeAt(row, column);
     const [kind, words] = CELLS[code];
-    const to = element('a', { href: `${href}#${anchor}`, 'aria-label': words, tabindex: '-1' }, code);
+    const to = element('a', { href: `${isWithheld ? '' : href}#${anchor}`, 'aria-label': words, tabindex: '-1' }, code);
     return element('td', { class: kind }, to);
   });
   return { row, line, cells };
@@ -221,8 +228,6 @@ function legend(rows: readonly HeatMapRow[]): HTMLElement {
     const swatch = element('span', { class: `swatch ${kind}`, 'aria-hidden': 'true' }, code);
     list.append(element('li', {}, swatch, ` ${words} (${count.toLocaleString('en-US')})`));
   }
-  const adjusted = rows.filter(({ adjustments }) => adjustments).length;
-  if (adjusted > 0) list.append(element('li', {}, `${ADJUSTED} adjusted score (${adjusted.toLocaleString('en-US')})`));
   return list;
 }
 

@@ -11,7 +11,7 @@ import { addressOf, type OpenUi, openUi, PATIENT } from '../../../ui/start-ui.ts
 
 const MARKUP = '<img src=x onerror=alert(1)>';
 const TEST = '2A/initial-election';
-const STUBS = Array.from({ length: 146 }, (_, place) => `s${100 + place}`);
+const STUBS = Array.from({ length: 145 }, (_, place) => `s${100 + place}`);
 
 describe.skipIf(!hasChromium('a class of 150'))('a class of 150', () => {
   // Students with the same files share their runs, so that this class is graded in seconds.
@@ -23,12 +23,13 @@ describe.skipIf(!hasChromium('a class of 150'))('a class of 150', () => {
       parts: { '2A': { points: 2, tests: { [TEST]: 2 } } },
     }),
     'roster.csv': [
-      'id,name',
-      'absent,',
-      'correct,',
-      `thrower,${MARKUP}`,
-      'typo,Díaz',
-      ...STUBS.map((id) => `${id},`),
+      'id,name,login,group,excused',
+      'absent,,,,',
+      'correct,,ada99,red,',
+      'ill,,,,yes',
+      `thrower,${MARKUP},,,`,
+      'typo,Díaz,,,',
+      ...STUBS.map((id) => `${id},,,,`),
     ].join('\n'),
     'class/thrower/raft.ts': raftModule(
       `setTimeout(() => { throw new Error('${MARKUP}'); }, 5);\nreturn ${IDLE_RAFT};`,
@@ -63,9 +64,9 @@ describe.skipIf(!hasChromium('a class of 150'))('a class of 150', () => {
   const students = () => page.getByRole('navigation', { name: 'Students' }).getByRole('link');
 
   test('the page follows the journal, and lists who has what and what needs a look', async () => {
-    await page.getByText('150 students, 149 not graded yet: grading has stopped').waitFor();
+    await page.getByText('150 students, 148 not graded yet: grading has stopped').waitFor();
     writeFileSync(lockPath, String(process.pid));
-    await page.getByText('150 students, 149 not graded yet', { exact: true }).waitFor();
+    await page.getByText('150 students, 148 not graded yet', { exact: true }).waitFor();
     // A failure is in the journal long before its repeat.
     const end = unwritten.indexOf('\n', unwritten.indexOf('"status":"failed"')) + 1;
     appendFileSync(journalPath, unwritten.slice(0, end));
@@ -80,16 +81,19 @@ describe.skipIf(!hasChromium('a class of 150'))('a class of 150', () => {
     await page.getByText('150 students, all runs are over').waitFor();
     expect(await students().count()).toBe(150);
     const tree = await page.locator('body').ariaSnapshot();
-    for (const name of ['absent not handed in', 'correct 2 / 2', 's100 1 failed 0 / 2'])
+    for (const name of ['absent not handed in', 'ill excused', 'correct group red 2 / 2', 's100 1 failed 0 / 2'])
       expect(tree).toContain(`link "${name}"`);
     expect(await page.getByRole('list', { name: 'Reviews and remarks' }).innerText()).toMatch(
       /^typo \(Díaz\) build error.*absent not handed in/s,
     );
+    expect(await page.getByRole('main').innerText()).toMatch(/without 1 excused student.*Reviews and remarks: 2\n/s);
     await expectSoundLayout(page);
+    await page.getByRole('searchbox').fill('ada99');
+    await expect.poll(() => students().allInnerTexts(), PATIENT).toEqual([expect.stringContaining('correct')]);
     await page.getByRole('searchbox').fill('diaz');
     await expect.poll(() => students().allInnerTexts(), PATIENT).toEqual([expect.stringContaining('Díaz')]);
-    await page.getByRole('button', { name: `${TEST} 147 students` }).click();
-    await expect.poll(() => students().count(), PATIENT).toBe(147);
+    await page.getByRole('button', { name: `${TEST} 146 students` }).click();
+    await expect.poll(() => students().count(), PATIENT).toBe(146);
   });
 
   test('one click shows the run that was graded, and texts of the submission stay text', async () => {

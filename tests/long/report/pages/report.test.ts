@@ -9,6 +9,8 @@ import { testAnchor } from '../../../../src/class/pages/anchors.ts';
 import { classPages } from '../../../../src/class/pages/class-pages.ts';
 import { writePages } from '../../../../src/class/pages/write-pages.ts';
 import { hasChromium, launchChromium } from '../../../chromium.ts';
+import { NOTED_SPEC, notedStudent } from '../../../unit/class/grades/noted-class.ts';
+import { classOf } from '../../../unit/class/grades/small-class.ts';
 import { hostileWords } from '../../../unit/report/pages/hostile-words.ts';
 import { randomClass } from '../../../unit/report/pages/random-class.ts';
 
@@ -18,6 +20,19 @@ describe.skipIf(!IS_THERE)('a report in a browser, opened from its files', () =>
   const folder = mkdtempSync(join(tmpdir(), 'labs-report-'));
   const kind = randomClass({ seed: 5, submissions: 12, parts: ['2A', '2B'], seeds: 2, heldOutSeeds: 1 });
   const hostile = randomClass({ seed: 6, submissions: 12, parts: ['2A'], words: hostileWords });
+  const noted = classOf(
+    [
+      notedStudent('104233', {
+        name: 'Alexandra Johnson-Papadopoulos',
+        group: 'The Split Brains',
+        daysLate: 2,
+        added: -1,
+      }),
+      notedStudent('104234', { work: 'absent', isExcused: true, group: '<img src=x onerror=alert(1)>' }),
+      ...Array.from({ length: 12 }, (_, i) => notedStudent(`2000${10 + i}`, { cost: 2 + i, runsAs: 'alike' })),
+    ],
+    NOTED_SPEC,
+  );
   let browser: Browser;
   let page: Page;
   let problems: string[] = [];
@@ -26,6 +41,7 @@ describe.skipIf(!IS_THERE)('a report in a browser, opened from its files', () =>
   beforeAll(async () => {
     writePages(classPages(kind), join(folder, 'kind'));
     writePages(classPages(hostile), join(folder, 'hostile'));
+    writePages(classPages(noted), join(folder, 'noted'));
     browser = await launchChromium();
     page = await browser.newPage({ viewport: { width: 1200, height: 800 } });
     page.on('pageerror', (error) => problems.push(error.message));
@@ -96,7 +112,7 @@ describe.skipIf(!IS_THERE)('a report in a browser, opened from its files', () =>
     await page.locator('.map th.score button').click();
     const scores = kind.submissions.map(({ score }) => score ?? -1).sort((a, b) => a - b);
     const shown = async () =>
-      (await page.locator('.map td.score').allTextContents()).map((text) =>
+      (await page.locator('.map td.score .points').allTextContents()).map((text) =>
         Number.isNaN(Number(text)) ? -1 : Number(text),
       );
     expect(await shown()).toEqual(scores);
@@ -121,6 +137,42 @@ describe.skipIf(!IS_THERE)('a report in a browser, opened from its files', () =>
     expect(await rowIds()).toEqual([]);
   });
 
+  test.each([1280, 360])('%i px wide, a score has its student, group and notes in view', async (width) => {
+    await page.setViewportSize({ width, height: 720 });
+    await open('noted', 'index.html');
+    const isWhole = (cell: Element) => {
+      const { left, right } = cell.getBoundingClientRect();
+      return left >= 0 && right <= innerWidth && cell.scrollWidth <= cell.clientWidth;
+    };
+    for (const table of ['.map', '.ranking']) {
+      const row = page.locator(`${table} tbody tr`, { hasText: '104233' });
+      expect(await row.innerText()).toMatch(/Papadopoulos\) group The Split Brains.*adjusted: −1 late: 2 × 0.75/s);
+      for (const cell of await row.locator('th, td:has(.points)').all())
+        expect(await cell.evaluate(isWhole)).toBe(true);
+    }
+    expect(await page.locator('.map tbody tr', { hasText: '104234' }).innerText()).toMatch(
+      /<img.*excused.*nothing to grade/s,
+    );
+    expect({ images: await page.locator('img').count(), problems }).toEqual({ images: 0, problems: [] });
+
+    await open('kind', 'index.html');
+    await page.locator('.frame').evaluate((frame) => frame.scrollTo(9_999, 0));
+    expect(await page.locator('.map tbody th').first().evaluate(isWhole)).toBe(true);
+    await page.setViewportSize({ width: 1200, height: 800 });
+  });
+
+  test('a long list of reviews says how long it is, and a search finds logins and notes', async () => {
+    await open('noted', 'index.html');
+    const reviews = page.getByRole('region', { name: 'Needs review: 12' });
+    expect(await reviews.getByRole('rowheader').count()).toBe(10);
+    await reviews.getByLabel('Show all 12').check();
+    expect(await reviews.getByRole('rowheader').count()).toBe(12);
+    for (const words of ['LOGIN-104233', 'late', 'split brains']) {
+      await page.locator('#search').fill(words);
+      expect(await rowIds(), words).toEqual([expect.stringContaining('104233')]);
+    }
+  });
+
   test('the way back from a student’s page leads to the same map', async () => {
     await open('kind', 'index.html');
     await page.locator('#search').fill('team-00');
@@ -136,7 +188,7 @@ describe.skipIf(!IS_THERE)('a report in a browser, opened from its files', () =>
 
   test('no page is wider than a phone, even when all of it is unfolded', async () => {
     const phone = await browser.newPage({ viewport: { width: 360, height: 700 } });
-    for (const [name, document] of Object.entries({ kind, hostile })) {
+    for (const [name, document] of Object.entries({ kind, hostile, noted })) {
       for (const path of [...new Map(classPages(document)).keys()].slice(0, 4)) {
         await phone.goto(pathToFileURL(join(folder, name, path)).href);
         await phone.evaluate(`dispatchEvent(new Event('beforeprint'))`);

@@ -72,12 +72,13 @@ it('the hardest test comes first', () => {
 it('needs review code that knows the public seeds, and at equal files', () => {
   const knows: Student = { id: 'a', fate: ({ isHeldOut }) => (isHeldOut ? 'failed' : 'passed') };
   const b = student('b', 'initial-election');
+  const copyOf = (id) => ({ likeness: 'has the same files as', others: [{ id }], more: 0 });
   expect(classOf([knows, b, { ...b, id: 'c', digest: 'code of b' }]).summary.suspects).toEqual([
     {
       id: 'a',
       reason: 'passes with the public seeds and fails with held-out ones: 2A/initial-election, 2A/re-election',
     },
-    { id: 'b', reason: 'has the same files as: c' },
-    { id: 'c', reason: 'has the same files as: b' },
+    { id: 'b', reason: 'has the same files as: c', copy: copyOf('c') },
+    { id: 'c', reason: 'has the same files as: b', copy: copyOf('b') },
   ]);
 });

@@ -137,7 +137,7 @@ function viewsOf(graded, points) {
       (id) => withoutTags(/<header>.*?<\/header>/s.exec(pages.get(`submissions/${id}.html`))[0]),
       '([\\d.]+)\\s+of [\\d.]+ points(?:, plus ([\\d.]+) bonus)?',
     ),
-    'class’s page': inText(() => pages.get('index.html'), '"id":"ID"[^{}]*"score":([\\d.]+)'),
+    'class’s page': inText(() => pages.get('index.html'), '"id":"ID"(?:(?!"score").)*"score":([\\d.]+)'),
     'live class': graded.live.map(({ score }) => score),
     'term’s page': inText(() => withoutTags(termPage(term, '..')), ' ID\\s+([\\d.]+) (?:\\+ ([\\d.]+) bonus)?'),
     'term’s table': inCsv(termCsv(term, options), 'score'),
@@ -181,6 +181,8 @@ function expectSameFacts({ document }, model) {
   }
 }
 
+const linesOf = ({ notes }) => notes.flatMap(({ lines }) => lines).join('\n');
+
 /** What the views say about each student, besides the score. */
 function expectSameStories({ document, live }, model) {
   const pages = new Map(classPages(document));
@@ -189,7 +191,7 @@ function expectSameStories({ document, live }, model) {
   const map = heatMap(document, new Map()).submissions;
   const waivers = /<h2 id="waivers">.*?<\/section>/s.exec(pages.get('index.html'))?.[0] ?? '';
   const helped = IDS.filter((id) => model.sparedOf(id).length > 0);
-  expect(waivers.match(/(?<=<bdi>)\w+/g) ?? []).toEqual(helped);
+  expect(waivers.match(/(?<=html"><bdi>)\w+/g) ?? []).toEqual(helped);
   expect(new RegExp(`^  ${BROKEN_RULE}: (.*)`, 'm').exec(terminal)?.[1]).toBe(
     model.waive.includes(BROKEN_RULE) ? helped.join(', ') || 'nobody' : undefined,
   );
@@ -200,10 +202,10 @@ function expectSameStories({ document, live }, model) {
     const [page] = /<header>.*<\/main>/s.exec(pages.get(`submissions/${id}.html`));
     const ofStudent = [page, feedbackOf(each)];
     const line = new RegExp(`^  ${id} .*`, 'm').exec(terminal)[0];
-    const notes = live[i].notes.join('\n');
+    const notes = linesOf(live[i]);
 
     // No view loses a bonus or a deduction, even while the staff must review it.
-    const ofStaff = [notes, rows[i].adjustments ?? '', map[i].adjustments?.join() ?? ''];
+    const ofStaff = [notes, rows[i].adjustments ?? '', linesOf(map[i])];
     for (const text of each.status === 'missing' ? ofStaff : [...ofStaff, ...ofStudent]) {
       const added = [...text.matchAll(/(?<!since )the staff (added|deducted) (\d)/g)];
       const points = added.map(([, verb, number]) => (verb === 'added' ? +number : -number));

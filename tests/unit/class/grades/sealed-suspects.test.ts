@@ -15,7 +15,16 @@ function student(storedId, { id = storedId, group = undefined } = {}) {
 }
 
 test('a sealed class that has not changed keeps its suspicions', () => {
-  expect(sealedSuspects([student('ann'), student('bob'), student('Roe, Cy')], STORED)).toEqual(STORED);
+  const suspects = sealedSuspects([student('ann'), student('bob'), student('Roe, Cy')], STORED);
+  expect(suspects.map(({ copy: _, ...stored }) => stored)).toEqual(STORED);
+  expect(suspects.map(({ copy }) => copy?.others.map(({ id }) => id))).toEqual([
+    undefined,
+    ['bob'],
+    ['Roe, Cy'],
+    ['ann'],
+    ['Roe, Cy'],
+    ['ann', 'bob'],
+  ]);
 });
 
 test.each([

@@ -8,6 +8,7 @@ import { classOf, SPEC, type Student } from './small-class.ts';
 
 const passes = () => 'passed' as const;
 const alike = ({ testId, seed }) => `${testId}@${seed}`;
+const copyOf = (id: string, likeness: string) => ({ likeness, others: [{ id }], more: 0 });
 const listed = (students: Student[], spec = SPEC) => classOf(students, spec).summary.suspects.map(({ id }) => id);
 const pair = (facts: Partial<Student>): Student[] =>
   ['a', 'b'].map((id) => ({ id, fate: passes, runsAs: alike, ...facts }));
@@ -19,8 +20,8 @@ function specOf(course: string, ...parts: string[]) {
 it('each of two submissions with the same runs names the other, and keeps its score', () => {
   const { summary, submissions } = classOf([...pair({}), { id: 'c', fate: passes }]);
   expect(summary.suspects).toEqual([
-    { id: 'a', reason: 'behaves in 4 runs exactly like: b' },
-    { id: 'b', reason: 'behaves in 4 runs exactly like: a' },
+    { id: 'a', reason: 'behaves in 4 runs exactly like: b', copy: copyOf('b', 'behaves in 4 runs exactly like') },
+    { id: 'b', reason: 'behaves in 4 runs exactly like: a', copy: copyOf('a', 'behaves in 4 runs exactly like') },
   ]);
   expect(submissions.map(({ score }) => score)).toEqual([3, 3, 3]);
 });
@@ -96,8 +97,8 @@ it('a reason names five others, and counts the rest', () => {
 
 it('submissions with other files and the same built code are listed once', () => {
   expect(classOf(pair({ codeDigest: 'built' })).summary.suspects).toEqual([
-    { id: 'a', reason: 'has the same files as: b' },
-    { id: 'b', reason: 'has the same files as: a' },
+    { id: 'a', reason: 'has the same files as: b', copy: copyOf('b', 'has the same files as') },
+    { id: 'b', reason: 'has the same files as: a', copy: copyOf('a', 'has the same files as') },
   ]);
 });
 

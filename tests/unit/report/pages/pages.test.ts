@@ -122,7 +122,7 @@ describe('figures', () => {
     const document = randomClass({ seed: 3, submissions: 3, parts: ['2A'], seeds: 2 });
     const map = heatMap(document, new Map());
     expect(map.parts).toEqual([{ id: '2A', columns: map.tests.length }]);
-    expect(map.submissions.map(({ id, cells, notes }) => [id, cells, notes])).toMatchInlineSnapshot(`
+    expect(map.submissions.map(({ id, cells, reasons }) => [id, cells, reasons])).toMatchInlineSnapshot(`
       [
         [
           "team-001",

@@ -12,8 +12,8 @@ interface Props {
 }
 
 export function Overview({ overview, students, test: chosen, onTest }: Props) {
-  const { concerns, median, unfinished } = overview;
-  const labels = new Map(students.map(({ key, label }) => [key, label]));
+  const { concerns, median, basis, unfinished } = overview;
+  const byKey = new Map(students.map((student) => [student.key, student]));
   const byTest = groupBy(
     students.flatMap(({ failures }) => failures),
     ({ test }) => test,
@@ -24,7 +24,7 @@ export function Overview({ overview, students, test: chosen, onTest }: Props) {
         <Unfinished {...overview} />
       ) : (
         <p>
-          {median === null ? '' : `The median score is ${showNumber(median, 2)}. `}
+          {median === null ? '' : `The median score is ${showNumber(median, 2)}${basis && ` (${basis})`}. `}
           <a href="index.html" target="_blank" rel="noopener">
             The report of the class
           </a>{' '}
@@ -34,13 +34,20 @@ export function Overview({ overview, students, test: chosen, onTest }: Props) {
       <h2>Reviews and remarks{concerns.length > 0 && `: ${showNumber(concerns.length)}`}</h2>
       {concerns.length === 0 ? <p>Nothing so far.</p> : null}
       <ul aria-label="Reviews and remarks">
-        {concerns.map(({ key, what, why }, place) => (
-          <li key={place}>
+        {concerns.map(({ key, reasons }) => (
+          <li key={key}>
             <a href={`#${key}`}>
-              <bdi>{labels.get(key)}</bdi>
+              <bdi>{byKey.get(key)?.label}</bdi>
             </a>{' '}
-            <span class={`status ${what.replaceAll(' ', '-')}`}>{what}</span>
-            <Reason text={why} />
+            {byKey.get(key)?.group && <bdi class="faint">group {byKey.get(key)?.group} </bdi>}
+            {[...new Set(reasons.map(({ what }) => what))].map((what) => (
+              <span key={what} class={`status ${what.replaceAll(' ', '-')}`}>
+                {what}
+              </span>
+            ))}
+            {reasons.map(({ why }) => (
+              <Reason key={why} text={why} />
+            ))}
           </li>
         ))}
       </ul>

@@ -15,6 +15,7 @@ const WITHOUT_FAILURE: Readonly<Record<StudentView['status'], string>> = {
   waiting: 'No run has failed so far.',
   unfinished: 'No run had failed when grading stopped.',
   'not handed in': 'No submission was found.',
+  excused: 'There is nothing to grade.',
 };
 
 interface Props {
@@ -26,7 +27,9 @@ interface Props {
 }
 
 /** One student's failed tests, with the run of one of them. */
-export function Student({ server, student: { key, label, group, status, notes, failures }, test, keys }: Props) {
+export function Student({ server, student, test, keys }: Props) {
+  const { key, label, group, status, problem, failures } = student;
+  const notes = [problem ?? [], ...student.notes.map(({ lines }) => lines)].flat();
   const [chosen, choose] = useState(test);
   const failure = failures.find((each) => each.test === chosen) ?? failures[0];
   const { answer, error } = server.useAnswer('run', failure && { key, test: failure.test }, JSON.stringify(failure));
