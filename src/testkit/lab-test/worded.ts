@@ -7,10 +7,11 @@ import type { RunFailure } from './test-run.ts';
 const ONLY_IN_MEMORY = ['remarks', 'usualCauses', 'unsentField', 'thrown', 'stuck', 'observation', 'faultsInForce'];
 
 /**
- * A failure as people read it and as reports store it: with its remarks in `actual`, `hint` and `stack`. This is the last
- * thing that happens to a failure, so no verdict, signature or diagnosis sees a remark.
+ * A failure as people read it and as reports store it: with its remarks in `actual`, `hint` and `stack`, and its faults in
+ * one line. This is the last thing that happens to a failure, so no verdict, signature or diagnosis sees a remark. A stored
+ * failure has these words already, and keeps them.
  */
-export function worded<Failure extends RunFailure>(failure: Failure): Failure {
+export function worded<Failure extends RunFailure>(failure: Failure): Failure & { faults?: string } {
   const kept = Object.entries(failure).filter(([field]) => !ONLY_IN_MEMORY.includes(field));
   const remarks = toldRemarks(failure);
   const textsOf = (isSummary: Remark['isSummary']) =>
@@ -20,6 +21,7 @@ export function worded<Failure extends RunFailure>(failure: Failure): Failure {
     actual: [...textsOf(true), failure.actual, ...textsOf(undefined)].join('\n'),
     hint: hintText(hintsOf(failure)),
     stack: wholeStack(failure),
+    ...(failure.faultsInForce && { faults: failure.faultsInForce.map(({ text }) => text).join('; ') }),
     ...(failure.rootCause?.isRefuted && refuted(failure)),
   } as Failure;
 }

@@ -5,6 +5,7 @@ import { TypeScriptSubmission } from '../../../src/languages/typescript/build/ty
 import { TestRunner } from '../../../src/runner/execution/test-runner.ts';
 import { entryOf } from '../../../src/scenarios/own-lab/record.ts';
 import { scenarioTest } from '../../../src/scenarios/with-scenarios.ts';
+import { worded } from '../../../src/testkit/lab-test/worded.ts';
 import { compile } from '../../user-scenarios.ts';
 
 const FOLDER = packagePath('tests', 'fixtures', 'register-lab');
@@ -260,7 +261,7 @@ test('verbs accept an empty list', async () => {
 
 test('a failure names only the changes of links that the test has made', async () => {
   const { failure } = await play({ body: 'cluster.changeLinks({ latencyMs: [1, 2] }); assert.fail();' });
-  expect(failure.faults).toBe('messages between acceptor 0, acceptor 1, acceptor 2 are delayed');
+  expect(worded(failure).faults).toBe('messages between acceptor 0, acceptor 1, acceptor 2 are delayed');
 });
 
 test('a wrong onlyAppends is the lab’s mistake, also with correct code', async () => {
