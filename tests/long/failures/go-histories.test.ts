@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { wordedTable } from '../../../src/failures/record/table.ts';
 import { writePatched } from '../../../src/runner/submission/source-patch.ts';
 import { labs } from '../../cli/in-process.ts';
 import { handout2026 } from '../../go/handout-2026.ts';
@@ -9,10 +10,11 @@ import { explanationIn, planted } from './explain-bug.ts';
 test.skipIf(!hasGo())('an append that a store in Go executes twice has both its entries', async () => {
   const patches = [{ file: 'src/kvraft/store.go', find: 'op.Seq <= s.LastWrite', replace: 'op.Seq < s.LastWrite' }];
   const bug = { solution: 'go', test: 'kvraft/service/retry-at-new-leader', patches } as const;
-  const { failure, store } = await explanationIn(planted(bug).folder, bug);
+  const { failure, explanation, table } = await explanationIn(planted(bug).folder, bug);
   expect(failure.message).toBe('an append took effect twice');
-  expect(store.table.title).toMatch(/in which Append\(".*"\) is executed twice$/);
-  const texts = store.table.rows.map(({ text }) => text).join('\n');
+  const { title, rows } = wordedTable(explanation.run, table);
+  expect(title).toMatch(/in which Append\(".*"\) is executed twice$/);
+  const texts = rows.map(({ text }) => text).join('\n');
   expect(texts.match(/^applies Append.* at index \d+, with ClientId -?\d+ and Seq \d+/gm)).toHaveLength(2);
 });
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { explainRun } from '../../../src/failures/explain/explain-run.ts';
+import { wordedTable } from '../../../src/failures/record/table.ts';
 import { labs } from '../../cli/in-process.ts';
 import { inFile } from '../../scenario/search/buggy.ts';
 import { explained } from '../../scenario/search/explained.ts';
@@ -12,8 +13,9 @@ async function hangOf(test: string, patches) {
   return { ...full, text: textOf(full) };
 }
 
-function textOf({ store: { table } }): string {
-  return [table.title, ...table.rows.map(({ who, text }) => `${who}: ${text}`)].join('\n');
+function textOf({ explanation, table }): string {
+  const { title, rows } = wordedTable(explanation.run, table);
+  return [title, ...rows.map(({ who, text }) => `${who}: ${text}`)].join('\n');
 }
 
 test('a follower that is cut off and keeps refusing is shown with its own state, and not with its leader’s', async () => {

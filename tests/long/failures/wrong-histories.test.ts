@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
+import { wordedTable } from '../../../src/failures/record/table.ts';
 import { runScenario } from '../../scenario/services/run-scenario.ts';
 import { explanationIn, planted } from './explain-bug.ts';
 
@@ -27,7 +28,8 @@ test.each(MAY_LOSE)('%s is only said to return a stale value', async (id) => {
 async function tableOf(id: string): Promise<string> {
   const { scenario, patches } = labBug(id);
   const bug = { solution: 'typescript', test: scenario, patches } as const;
-  const { title, rows } = (await explanationIn(planted(bug).folder, bug)).store.table;
+  const { explanation, table } = await explanationIn(planted(bug).folder, bug);
+  const { title, rows } = wordedTable(explanation.run, table);
   return [title, ...rows.map(({ who, text }) => `${who.replace(/^.* ms /, '')} ${text}`)].join('\n');
 }
 
