@@ -30,14 +30,19 @@ export const lazyStringWidth: Plugin = {
 export function onlyCommands(names: readonly string[]): Plugin {
   return {
     name: 'only-commands',
-    setup({ onResolve, onLoad }) {
+    setup({ onResolve, onLoad, onEnd }) {
+      const unfound = new Set(names);
       onResolve({ filter: /^\./ }, ({ importer, kind }) => {
         const name = /[\\/]cli[\\/]([\w-]+)[\\/]\1-command\.ts$/.exec(importer)?.[1];
+        if (name !== undefined) unfound.delete(name);
         const isLeftOut = kind === 'dynamic-import' && name !== undefined && !names.includes(name);
         return isLeftOut ? { path: name, namespace: 'left-out' } : undefined;
       });
       onLoad({ filter: /./, namespace: 'left-out' }, ({ path }) => ({
         contents: `throw new Error('this script lacks labs ${path}');`,
+      }));
+      onEnd(() => ({
+        errors: [...unfound].map((name) => ({ text: `expected labs ${name} in src/cli/${name}/${name}-command.ts` })),
       }));
     },
   };
