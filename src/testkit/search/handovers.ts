@@ -1,9 +1,9 @@
 import type { RandomStream } from '../../base/random.ts';
 import { USUAL_QUALITY } from '../../harness/network/link.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import { reaches } from '../../harness/obstacles/majority.ts';
 import type { Cluster } from '../servers/cluster.ts';
 import { someOf } from './draws.ts';
+import { drawStyle, type Exclusion, type Split, type Style } from './handover-style.ts';
 import { type Goal, type Outcome, playPhase } from './phase.ts';
 import type { StaleRequests } from './stale-requests.ts';
 import { isSend, type Trigger, type Triggers } from './triggers.ts';
@@ -32,62 +32,13 @@ export interface HandoverRound {
   isOver(): boolean;
 }
 
-/** The nodes that a phase leaves out, and the others. A client that is on neither side reaches all servers. */
-interface Split {
-  out: SimNode[];
-  rest: SimNode[];
-  outClients: SimNode[];
-  restClients: SimNode[];
-  hasMajority: boolean;
+/** A round that is being played. */
+interface Playing {
+  round: HandoverRound;
+  style: Style;
+  endMs: number;
+  leftOut?: { split: Split; exclusion: Exclusion; mendLinks: (() => void) | undefined } | undefined;
 }
-
-/** A way to leave servers out. `links` may run in the middle of a step, and `nodes` runs after it. Each returns its repair. */
-interface Exclusion {
-  links?(cluster: Cluster, split: Split): () => void;
-  nodes?(cluster: Cluster, split: Split, mortal: readonly SimNode[]): () => void;
-}
-
-const PARTITION: Exclusion = {
-  links(cluster, { out, rest, outClients, restClients }) {
-    const sides = [out.concat(outClients), rest.concat(restClients)];
-    cluster.separate(...sides);
-    // `labs shrink` may have left the partition out.
-    const isInForce = sides.flat().some((node) => out.some((other) => !reaches(cluster.world, other, node)));
-    return () => void (isInForce && cluster.separate(sides.flat()));
-  },
-};
-
-/** Cuts the links to the servers of the same kind, or else to those of other kinds, such as a master. */
-function partial(isOfPeers: boolean): Exclusion {
-  return {
-    links(cluster, split) {
-      const lost = split.rest.filter(({ kind }) => (kind === split.out[0]?.kind) === isOfPeers);
-      return PARTITION.links!(cluster, { ...split, rest: lost.length > 0 ? lost : split.rest });
-    },
-  };
-}
-
-const RARER_EXCLUSIONS: Readonly<Record<string, Exclusion>> = {
-  'from its peers': partial(true),
-  'from the other kinds': partial(false),
-  deaf: { links: (cluster, { out, rest }) => cluster.cut({ from: rest, to: out }).stop },
-  unheard: { links: (cluster, { out, rest }) => cluster.cut({ from: out, to: rest }).stop },
-  paused: { nodes: (cluster, { out }) => cluster.pause(...out) },
-  crashed: {
-    ...PARTITION,
-    nodes(cluster, { out }, mortal) {
-      const victims = out.filter((node) => mortal.includes(node));
-      cluster.crash(...victims);
-      return () => cluster.restart(...victims.filter(({ isAlive }) => !isAlive));
-    },
-  },
-};
-
-/** `wholeShare` is the share of the phases that leave nobody out, and `leaderShare` that of the others which leave out the leader. */
-const FAILOVERS = { wholeShare: 0.05, leaderShare: 0.85, settleMs: 15 };
-const FLAPPING = { wholeShare: 0.2, leaderShare: 0.4, settleMs: 0 };
-const RACES = { wholeShare: 0.9, leaderShare: 0.4, settleMs: 0 };
-const TEMPOS = [FAILOVERS, FAILOVERS, FAILOVERS, FAILOVERS, FLAPPING, FLAPPING, RACES];
 
 /** Most designs have replaced a server by then. */
 const FAILOVER_MS = 2_500;
@@ -123,59 +74,15 @@ export class Handovers {
   /** Plays a round. Only messages may still be held back afterwards. */
   async play(round: HandoverRound): Promise<void> {
     const [cluster, random] = [this.#cluster, this.#random];
-    const { world } = cluster;
-    const { servers, clients, mortal } = round;
-    const endMs = world.nowMs + round.limitMs;
-    const style = this.#drawStyle();
+    const { mortal } = round;
+    const style = drawStyle(random, this.#options.reorders);
+    const playing: Playing = { round, style, endMs: cluster.world.nowMs + round.limitMs };
     let mendQuality = this.#drawLinks(round, style.hasUnevenLinks);
-    let split: Split | undefined;
-    let exclusion: Exclusion = {};
-    let mendLinks: (() => void) | undefined;
-    const handOver = (outcome?: Outcome): void => {
-      const isStuck = outcome !== undefined && outcome.trigger === undefined && outcome.returns === 0;
-      mendLinks?.();
-      split = random.chance(isStuck ? 0.6 : style.wholeShare)
-        ? undefined
-        : this.#drawSplit(round, split, this.#targetOf(outcome, style.leaderShare));
-      exclusion = split ? random.pick(style.exclusions) : {};
-      mendLinks = split && exclusion.links?.(cluster, split);
-    };
-    if (random.chance(0.5)) handOver();
-    for (let phase = 0; phase < PHASES_MAX && world.nowMs < endMs && !round.isOver(); phase++) {
-      const present = split;
-      const mendNodes = present && exclusion.nodes?.(cluster, present, mortal);
-      const ignored = present ? [...present.out, ...present.outClients] : [];
-      // A server that was left out can give a stale answer only once the others have got on.
-      const readers = present && random.chance(style.readerShare) ? present.outClients : [];
-      const writers = clients.filter((client) => !readers.includes(client));
-      const work = (client?: SimNode): void =>
-        round.work([...(client ? [client] : []), ...writers.filter(() => random.chance(style.busyShare))]);
-      const isLate = random.chance(style.lateShare);
-      if (random.chance(style.stuckShare)) this.#stickMethod(servers);
-      const limitMs = this.#drawLimit(present);
-      work(clients.find((client) => !ignored.includes(client)));
-      const outcome = await playPhase({
-        ...this.#options,
-        ...style,
-        world,
-        goal: readers.length > 0 ? READERS_GOAL : this.#drawGoal(servers.length - (present?.out.length ?? 0)),
-        limitMs: Math.min(limitMs, endMs - world.nowMs),
-        ignored,
-        work(returned) {
-          if (returned) round.read(readers);
-          work(returned);
-        },
-        onStage: (trigger) => this.#deliverOld(trigger, style),
-        onEnd: (ended) => (isLate && ended.trigger ? this.#holdBack(ended.trigger, servers) : handOver(ended)),
-      });
-      if (isLate && outcome.trigger) {
-        await cluster.sleep(ROUND_TRIP_MS);
-        handOver(outcome);
-      }
-      this.#leader = outcome.busiest ?? this.#leader;
-      if (present && limitMs === FAILOVER_MS) this.#learn(outcome);
+    if (random.chance(0.5)) this.#handOver(playing);
+    for (let phase = 0; phase < PHASES_MAX && cluster.world.nowMs < playing.endMs && !round.isOver(); phase++) {
+      const mendNodes = playing.leftOut?.exclusion.nodes?.(cluster, playing.leftOut.split, mortal);
+      const actor = (await this.#playPhase(playing)).trigger?.node;
       mendNodes?.();
-      const actor = outcome.trigger?.node;
       if (mortal.length > 0 && random.chance(style.restartShare))
         cluster.restart(actor && mortal.includes(actor) ? actor : random.pick(mortal));
       if (style.hasUnevenLinks && random.chance(0.3)) {
@@ -183,36 +90,62 @@ export class Handovers {
         mendQuality = this.#drawLinks(round, true);
       }
     }
-    mendLinks?.();
+    playing.leftOut?.mendLinks?.();
     mendQuality?.();
   }
 
-  /** A round has only some kinds of faults, because all of them together keep each other from doing harm. */
-  #drawStyle() {
+  /** Lets the present majority work up to a drawn goal, and then hands over. */
+  async #playPhase(playing: Playing): Promise<Outcome> {
+    const [cluster, random] = [this.#cluster, this.#random];
+    const { round, style, endMs } = playing;
+    const { servers, clients } = round;
+    const split = playing.leftOut?.split;
+    const ignored = split ? [...split.out, ...split.outClients] : [];
+    // A server that was left out can give a stale answer only once the others have got on.
+    const readers = split && random.chance(style.readerShare) ? split.outClients : [];
+    const writers = clients.filter((client) => !readers.includes(client));
+    const work = (client?: SimNode): void =>
+      round.work([...(client ? [client] : []), ...writers.filter(() => random.chance(style.busyShare))]);
+    const isLate = random.chance(style.lateShare);
+    if (random.chance(style.stuckShare)) this.#stickMethod(servers);
+    const limitMs = this.#drawLimit(split);
+    work(clients.find((client) => !ignored.includes(client)));
+    const outcome = await playPhase({
+      ...this.#options,
+      ...style,
+      world: cluster.world,
+      goal: readers.length > 0 ? READERS_GOAL : this.#drawGoal(servers.length - (split?.out.length ?? 0)),
+      limitMs: Math.min(limitMs, endMs - cluster.world.nowMs),
+      ignored,
+      work(returned) {
+        if (returned) round.read(readers);
+        work(returned);
+      },
+      onStage: (trigger) => this.#deliverOld(trigger, style),
+      onEnd: (ended) =>
+        isLate && ended.trigger ? this.#holdBack(ended.trigger, servers) : this.#handOver(playing, ended),
+    });
+    if (isLate && outcome.trigger) {
+      await cluster.sleep(ROUND_TRIP_MS);
+      this.#handOver(playing, outcome);
+    }
+    this.#leader = outcome.busiest ?? this.#leader;
+    if (split && limitMs === FAILOVER_MS) this.#learn(outcome);
+    return outcome;
+  }
+
+  /** Reconnects the servers that were left out, and mostly leaves out others. */
+  #handOver(playing: Playing, outcome?: Outcome): void {
     const random = this.#random;
-    const { reorders } = this.#options;
-    const { wholeShare, ...tempo } = random.pick(TEMPOS);
-    const rarer = random.chance(0.6) ? someOf(random, Object.values(RARER_EXCLUSIONS), 3) : [];
-    return {
-      wholeShare,
-      ...tempo,
-      exclusions: [PARTITION, PARTITION, ...rarer],
-      hasUnevenLinks: wholeShare > 0.5 || random.chance(0.25),
-      /** The share of the phases whose last messages are held back. */
-      lateShare: reorders ? random.pick([0, 0, 0.2, 0.5]) : 0,
-      /** The share of the stages at which old messages arrive. */
-      oldShare: reorders ? random.pick([0, 0, 0.03, 0.1]) : 0,
-      /** The share of the new kinds of requests that get old answers. */
-      answerShare: reorders ? random.pick([0, 0, 0.2, 0.6]) : 0,
-      /** The share of the phases in which the clients of the servers that are left out only read. */
-      readerShare: random.pick([0, 0.15, 0.5]),
-      /** The share of the phases from which on some step of the protocol gets stuck. */
-      stuckShare: reorders ? random.pick([0, 0, 0.2, 0.5]) : 0,
-      restartShare: random.pick([0, 0, 0.1, 0.4]),
-      busyShare: random.pick([0.2, 0.5, 1]),
-      workShare: random.pick([0, 0.02, 0.08]),
-      paceMs: random.pick([0, 3, 20, 150]),
-    };
+    const { round, style, leftOut } = playing;
+    const isStuck = outcome !== undefined && outcome.trigger === undefined && outcome.returns === 0;
+    leftOut?.mendLinks?.();
+    playing.leftOut = undefined;
+    if (random.chance(isStuck ? 0.6 : style.wholeShare)) return;
+    const split = this.#drawSplit(round, leftOut?.split, this.#targetOf(outcome, style.leaderShare));
+    if (split === undefined) return;
+    const exclusion = random.pick(style.exclusions);
+    playing.leftOut = { split, exclusion, mendLinks: exclusion.links?.(this.#cluster, split) };
   }
 
   #drawGoal(servers: number): Goal {
@@ -314,7 +247,7 @@ export class Handovers {
     if (direction === 'reply' && random.chance(0.5)) cluster.intercept('delay', 'request', peers, node, choice);
   }
 
-  #deliverOld(trigger: Trigger, { oldShare, answerShare }: { oldShare: number; answerShare: number }): void {
+  #deliverOld(trigger: Trigger, { oldShare, answerShare }: Style): void {
     const [cluster, random] = [this.#cluster, this.#random];
     const { stale } = this.#options;
     const { node, rpc } = trigger;
