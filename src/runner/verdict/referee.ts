@@ -119,7 +119,7 @@ function isConfirmedAlone({ original, plain }: TestRuns): boolean {
 function waysOfHanging(test: TestRuns): string[] {
   return gradedRuns(test)
     .filter(hangs)
-    .flatMap(({ failure }) => (failure?.kind === 'liveness' ? failure.hangsIn : undefined) ?? failure?.property ?? []);
+    .flatMap(({ failure }) => (failure && 'hangsIn' in failure ? failure.hangsIn : failure?.property) ?? []);
 }
 
 function hangs({ status }: Run): boolean {

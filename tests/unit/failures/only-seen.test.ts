@@ -151,7 +151,7 @@ test('heartbeats without a previous index do not show that a follower lacks what
       return { from: 0, to: 1, method: 'Raft.AppendEntries', args: 0, value: 1, ...events };
     }),
   });
-  expect(entriesProgress({ run })?.map(({ text }) => text)).toEqual([
+  expect(entriesProgress({ run })?.map((each) => sentenceOf(run, each))).toEqual([
     'server 0 sends server 1 only heartbeats, although index 2 is committed and server 1 has not applied it',
   ]);
 });

@@ -84,11 +84,8 @@ test('only a run whose statements were searched counts as examined', () => {
   const explanation = { keyEvents: [], run: { record: {} } };
   const isExamined = (full) =>
     rootCauseOf({ kind: 'safety', stack: '' }, new SourceFiles(folderWith({})), full).isExamined;
-  expect([undefined, { explanation, stall: [] }, { explanation, stall: [], code: {} }].map(isExamined)).toEqual([
-    undefined,
-    undefined,
-    true,
-  ]);
+  const full = { explanation, stall: [], lastMoments: [], hint: {} };
+  expect([undefined, full, { ...full, code: {} }].map(isExamined)).toEqual([undefined, undefined, true]);
 });
 
 test('a wrong step replaces neither the heading nor the facts', () => {
