@@ -4,6 +4,7 @@ import { remembered } from '../../base/remembered.ts';
 import type { Sandbox } from '../../base/sandbox/sandbox.ts';
 import { ERROR_MAX, shownText } from '../../base/shown-text.ts';
 import { withGoNames } from '../../testkit/lab-test/go-names.ts';
+import { type HintLanguage, inLanguage } from '../../testkit/lab-test/in-language.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import type { Remark } from '../../testkit/lab-test/remarks.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
@@ -56,13 +57,14 @@ export interface FailedRun {
 
 /** The way in which failures are worded for a language. */
 export interface Wording {
+  language: HintLanguage;
   /** True for the course's labs in Go, whose methods have Go's names. */
   hasGoNames: boolean;
   /** Sentences that replace those of a failure. */
   advise(run: FailedRun): { statement?: string; hint?: string; usualCauses?: string };
 }
 
-const TYPESCRIPT: Wording = { hasGoNames: false, advise: () => ({}) };
+const TYPESCRIPT: Wording = { language: 'TypeScript', hasGoNames: false, advise: () => ({}) };
 
 /** A submission, bundled for the labs that are going to run. */
 export class LoadedSubmission {
@@ -164,7 +166,7 @@ export class LoadedSubmission {
   /** A remark as it may be shown. */
   shownRemark(entry: string, remark: Remark): Remark {
     const { text, hint = '', stack = '' } = remark;
-    return { ...remark, text: shown(text), hint: this.#named(hint), stack: this.#mapped(entry, stack) };
+    return { ...remark, text: shown(text), hint: this.#hint(hint), stack: this.#mapped(entry, stack) };
   }
 
   #shown(entry: string, failure: RunFailure): RunFailure {
@@ -175,8 +177,8 @@ export class LoadedSubmission {
       ...failure,
       ...texts,
       statement: this.#named(statement),
-      hint: this.#named(hint),
-      ...(failure.usualCauses && { usualCauses: this.#named(failure.usualCauses) }),
+      hint: this.#hint(hint),
+      ...(failure.usualCauses && { usualCauses: this.#hint(failure.usualCauses) }),
       stack: this.#mapped(entry, stack),
       ...(remarks && { remarks: remarks.map((remark) => this.shownRemark(entry, remark)) }),
     };
@@ -184,6 +186,10 @@ export class LoadedSubmission {
 
   #mapped(entry: string, places: string): string {
     return places === '' ? '' : this.sourceMap(entry).mapStack(places).frames.join('\n');
+  }
+
+  #hint(text: string): string {
+    return this.#named(inLanguage(text, this.wording.language));
   }
 
   #named(text: string): string {

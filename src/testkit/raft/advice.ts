@@ -69,7 +69,7 @@ export const RAFT_ADVICE = {
   'raft.snapshot-transfer/take-snapshot':
     'a follower installs every snapshot that goes beyond its commitIndex, however long its log is, and the leader continues with the entries after it (Figure 13)',
   'all.no-deadlock/unlock-to-apply':
-    'do not hold a lock while you deliver an entry to the service: the service calls snapshot() before it receives the next entry',
+    'snapshot() must not wait until an entry has been delivered: the service calls it before it receives the next entry; in Go, do not hold the lock while you deliver an entry',
 } as const;
 
 /** The rules that a step breaks by what it writes. */

@@ -107,7 +107,7 @@ export const onlyLeadersSend: Rule = RAFT.rule('only-leaders-send-entries', {
   sentence: 'only the leader of a term sends AppendEntries and InstallSnapshot with that term',
   instructions: ['raft.md#read', 'Every line of Figure 2 is a requirement.'],
   paper: 'Raft, Figure 2',
-  hint: 'a server checks that it is leader, releases the lock, and then fills in the RPC’s arguments from a later term',
+  hint: 'in Go, a server checks that it is leader, releases the lock, and then fills in the RPC’s arguments from a later term; in TypeScript, a server checks that it is leader, awaits something, and then fills in the RPC’s arguments from a later term',
 });
 
 export const startContract: Rule = RAFT.rule('start-result', {
@@ -159,7 +159,7 @@ export const applyOrder: Rule = RAFT.rule('apply-order', {
   sentence: 'a server applies every index once, in order, starting after its snapshot',
   instructions: ['raft.md#rules', 'Apply each index once and in order'],
   paper: 'Raft §5.3',
-  hint: 'several goroutines deliver entries or snapshots at once; lastApplied is off by one, or wrong after a snapshot or a restart (Figure 2, All Servers)',
+  hint: 'in Go, several goroutines deliver entries or snapshots at once; in TypeScript, a second loop starts to deliver entries while the first one awaits the service; lastApplied is off by one, or wrong after a snapshot or a restart (Figure 2, All Servers)',
 });
 
 export const catchUp: Rule = RAFT.rule('followers-catch-up', {

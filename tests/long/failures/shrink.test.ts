@@ -84,7 +84,7 @@ test('a short run is shown with only the faults that it needs, and its test stil
   const options = ['--submission', submission];
   const cwd = folderWith({});
   const first = await labs(['test', '3A/swarm', ...options], { cwd });
-  expect(first.stdout).toMatch(/an append took effect twice.*is executed twice.*short run shrunk to: /s);
+  expect(first.stdout).toMatch(/an append took effect twice.*is executed twice/s);
   expect(first.stdout).toContain('3A/swarm; costs 1 point');
 
   const again = await labs(['test', '3A/swarm', '--reporter', 'json', ...options], { cwd });

@@ -45,7 +45,7 @@ const PANICS: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
-export const GO_WORDING: Wording = { hasGoNames: true, advise };
+export const GO_WORDING: Wording = { language: 'Go', hasGoNames: true, advise };
 
 /** Says in the words of Go what failures of all languages say in those of JavaScript. */
 export function advise({ status, failure }: FailedRun): { statement?: string; hint?: string; usualCauses?: string } {

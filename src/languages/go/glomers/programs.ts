@@ -13,7 +13,7 @@ export const GO_PROGRAMS: MaelstromPrograms = {
   name: 'Go',
   sources: GO_SOURCE_RULES,
   slowness: 2,
-  wording: { hasGoNames: false, advise },
+  wording: { language: 'Go', hasGoNames: false, advise },
   extension: /\.go$/,
   isMain: (text) => GO_MAIN.test(text),
   topOf: (folder, top) => folderWith('go.mod', folder, top),

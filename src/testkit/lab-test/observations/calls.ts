@@ -102,7 +102,7 @@ export const RESULT_FORMS = {
   string: {
     words: "a string, which is '' if the key has no value",
     fits: (result) => typeof result === 'string',
-    hint: 'keep values in a Map, since a plain object has inherited keys such as __proto__; the value of a missing key is the empty string',
+    hint: 'in TypeScript, keep values in a Map, since a plain object has inherited keys such as __proto__; the value of a missing key is the empty string',
   },
   'versioned value': {
     words: "{ value, version, err: 'OK' } with a version from 1 on, or err: 'ErrNoKey'",
@@ -179,7 +179,7 @@ export const CALLS = {
       message: hidesState
         ? `${node} no longer shows its state, so the invariants cannot be checked`
         : `${node} has been waiting for too long`,
-      ...(hidesState && { hint: 'free the lock that State takes before you call a peer or sleep' }),
+      ...(hidesState && { hint: 'in Go, free the lock that State takes before you call a peer or sleep' }),
       expected:
         seconds(nowMs - sinceMs) === seconds(withinMs)
           ? `the call returns within ${seconds(withinMs)}`

@@ -44,7 +44,7 @@ export const STUDENT_VALUES = {
         actual: result,
         ...(isNever && {
           usualCauses:
-            'a field has another name than in the lab’s types; it is a getter of a class, or is not exported in Go',
+            'a field has another name than in the lab’s types; in TypeScript, it is a getter of a class; in Go, it is not exported',
         }),
       };
     },

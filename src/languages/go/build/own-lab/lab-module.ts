@@ -81,6 +81,6 @@ export class LabModule implements Submission {
     const module = { root, moduleFolder: root, localModules: localModules(root, root) };
     const bundles = new Map<string, LabBundle>();
     for (const lab of labs) bundles.set(lab.name, await labPackageBundle(module, lab, options));
-    return new LoadedSubmission(root, labs, bundles, { hasGoNames: false, advise });
+    return new LoadedSubmission(root, labs, bundles, { language: 'Go', hasGoNames: false, advise });
   }
 }
