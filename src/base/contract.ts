@@ -50,6 +50,8 @@ export interface Property {
   statement: string;
   /** The usual causes of a violation, with semicolons between them. Absent where there are too many: the run must show which. */
   hint?: string;
+  /** A lecturer's own advice. It takes the place of the usual causes, and is shown as it was written. */
+  courseHint?: string;
 }
 
 /** Something that correct code guarantees. Only a {@link Contract} makes one. */

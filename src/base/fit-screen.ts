@@ -46,16 +46,21 @@ export interface Screen {
 
 export const SMALLEST_WINDOW = { rows: 24, columns: 80 } as const;
 
+/** The rows that the whole of a paragraph takes. */
+export function heightOf({ head, text, indent, refersTo }: Paragraph, columns: Screen['columns']): number {
+  const width = columns ?? SMALLEST_WINDOW.columns;
+  return Math.max(
+    ...[text, refersTo?.otherwise ?? ''].map((each) => rowsOf(wrapText(head, each, width, indent), width)),
+  );
+}
+
 /** The lines of the paragraphs that fit, in their given order. Among equals, later paragraphs are preferred. */
 export function fitScreen(paragraphs: readonly Paragraph[], { rows, columns }: Screen): string[] {
-  const width = columns ?? SMALLEST_WINDOW.columns;
-  const heightOf = remembered(({ head, text, indent, refersTo }: Paragraph) =>
-    Math.max(...[text, refersTo?.otherwise ?? ''].map((each) => rowsOf(wrapText(head, each, width, indent), width))),
-  );
+  const fullHeightOf = remembered((paragraph: Paragraph) => heightOf(paragraph, columns));
   const leastOf = (each: Paragraph) =>
     each.isWhole && columns !== undefined && each.rank !== 'verdict'
-      ? heightOf(each)
-      : Math.min(heightOf(each), each.rowsMax ?? 2);
+      ? fullHeightOf(each)
+      : Math.min(fullHeightOf(each), each.rowsMax ?? 2);
   const given = new Map<Paragraph, number>();
   const missing = (paragraph: Paragraph): Paragraph[] => {
     const all = new Set([paragraph]);
@@ -80,9 +85,9 @@ export function fitScreen(paragraphs: readonly Paragraph[], { rows, columns }: S
     }
     // Whole sentences matter more than details.
     for (const [each, has] of RANKS.indexOf(rank) >= RANKS.indexOf('context') ? given : []) {
-      if (has === 0 || heightOf(each) - has > left) continue;
-      left -= heightOf(each) - has;
-      given.set(each, heightOf(each));
+      if (has === 0 || fullHeightOf(each) - has > left) continue;
+      left -= fullHeightOf(each) - has;
+      given.set(each, fullHeightOf(each));
     }
   }
   return paragraphs.flatMap((paragraph) => {

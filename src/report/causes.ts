@@ -1,5 +1,6 @@
 import { known } from '../base/assert.ts';
 import { compareRanks } from '../base/compare-ranks.ts';
+import { TEST_PASSES } from '../testkit/lab-test/test-run.ts';
 import type { FailureReport, FindingReport, ReportDocument, TestReport } from './document.ts';
 import { findingsOf, testsOf } from './findings.ts';
 import { judge } from './judgement.ts';
@@ -79,18 +80,21 @@ function leadOf({ failure, courseFailure }: TestReport): FailureReport | null {
 }
 
 /** The sentence of a cause: the failure that was observed, whatever is known about its reasons. */
-export function sentenceOf(cause: Cause): string {
-  const { kind, message, rootCause } = cause.failure;
+export function sentenceOf({ failure }: { failure: FailureReport }): string {
+  const { kind, message, rootCause } = failure;
   const ofCompiler = kind === 'build' ? rootCause?.lines[0]?.note : undefined;
   if (ofCompiler !== undefined) return `${message}: ${ofCompiler}`;
   // The tester cannot see a stuck goroutine, so its message may be about another bug than the one at this place.
-  const isAlsoStuck = cause.run.suite === 'handout' && cause.failure.cause === 'deadlock' && kind !== 'liveness';
+  const isAlsoStuck = failure.property === TEST_PASSES && failure.cause === 'deadlock' && kind !== 'liveness';
   if (isAlsoStuck && rootCause?.place) return `a goroutine hangs, and the test fails: ${message}`;
   return message;
 }
 
-/** The word before a cause's sentence. A run without a verdict says nothing against the code, so it is no error. */
-export function labelOf(cause: Cause): 'error' | 'warning' | 'note' {
+/** The word before a cause's sentence. */
+export type Label = 'error' | 'warning' | 'note';
+
+/** A run without a verdict says nothing against the code, so it is no error. */
+export function labelOf(cause: Cause): Label {
   return cause.severity === 'error' && cause.outcomes[0]?.verdict === 'undecided' ? 'note' : cause.severity;
 }
 

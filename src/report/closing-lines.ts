@@ -58,7 +58,7 @@ export function luckText(run: TestReport, paint: ChalkInstance, terminal?: Termi
   const { failing, seeds, replay } = luck;
   const sentence = `${testName(run)} passed by luck: the course’s checks fail in ${failing.length} of ${seeds} more seeds`;
   const heading = paint.yellow.bold(wrapText('', sentence, terminal?.columns));
-  return [`${heading}\n  ${paint.dim('replay'.padEnd(10))} ${asTyped(replay, terminal)}`];
+  return [`${heading}\n  ${paint.dim('replay'.padEnd(10))}${asTyped(replay, terminal)}`];
 }
 
 /** A command as it is typed in this terminal. The version of Go matters only on another machine. */
@@ -79,6 +79,8 @@ export interface Closing {
   next?: readonly NextStep[];
   /** True if the command has stopped early, in a terminal. */
   hasStopped?: boolean;
+  /** False if the report does not become the last one, so that its causes have no numbers. */
+  isKept?: boolean;
   /** The rows that the command prints after the report, as `--watch` does. */
   rowsBelow?: number;
 }
@@ -104,32 +106,43 @@ export function stopLines(
   document: ReportDocument,
   causes: readonly Cause[],
   paint: ChalkInstance,
-  { terminal, changes = [], next = [] }: Closing,
+  surroundings: Closing,
 ): Paragraph[] {
+  const { terminal, changes = [], next = [] } = surroundings;
   const { state, wordings } = stopVerdict(judge(document).tests, causes[0]);
   const [part, otherPart] = document.parts;
   const label =
     part !== undefined && otherPart === undefined ? `${/^\d+$/.test(part.id) ? 'Lab ' : ''}${part.id}: ` : '';
   const mark = state === 'failed' ? paint.red(VERDICT_MARKS.failed) : paint.dim(VERDICT_MARKS.open);
-  const texts = wordings.map((words) => [`${label}${words}`, ...causesAbove(causes)].join(' '));
+  const texts = wordings.map((words) => `${label}${words}`);
   const fits = (text: string) => rowsOf(wrapText(`${mark} `, text, terminal?.columns)) <= VERDICT_ROWS_MAX;
   const command = nextLines(next.slice(0, 1), paint, terminal);
   const between = changes.length === 0 && command.length > 0 ? [''] : changes;
   return [
     { head: `${mark} `, text: texts.find(fits) ?? texts.at(-1) ?? '', rank: 'verdict' },
+    ...otherCauses(causes, surroundings).map((line) => whole(`  ${line}`)),
     ...between.map((text): Paragraph => ({ head: '', text, rank: 'proof', order: text === '' ? 9 : 3 })),
     ...command.map(whole),
   ];
 }
 
-/** The first cause fills the window, so the others have scrolled away. */
-export function causesAbove([first, ...others]: readonly Cause[]): string[] {
+/** Tells whether `labs explain` finds a cause by its number. */
+export function isExplainable({ run }: Cause, { isKept = true }: Closing): boolean {
+  return isKept && run.realClock === undefined;
+}
+
+/** A screen has one cause, and this sentence about the others. */
+export function otherCauses([first, ...others]: readonly Cause[], surroundings: Closing): string[] {
   const counts = (['error', 'warning', 'note'] as const).flatMap((label) => {
     const { length } = others.filter((cause) => labelOf(cause) === label);
     const more = first && labelOf(first) === label ? 'more ' : '';
     return length === 0 ? [] : `${length} ${more}${label}${length === 1 ? '' : 's'}`;
   });
-  return counts.length === 0 ? [] : [`See ${counts.join(' and ')} above.`];
+  const numbers = others.length === 1 ? '2' : `2 ${others.length === 2 ? 'and' : 'to'} ${others.length + 1}`;
+  const way = others.every((cause) => isExplainable(cause, surroundings))
+    ? `see labs explain ${numbers}`
+    : 'add --reporter list';
+  return counts.length === 0 ? [] : [`labs found ${counts.join(' and ')}: ${way}.`];
 }
 
 function stopVerdict(tests: readonly JudgedTest[], first: Cause | undefined): StopVerdict {

@@ -15,8 +15,6 @@ export interface ExcerptSetting {
   isMistakeKnown: boolean;
   /** True to name the file of the first excerpt even if it is that of the place. */
   titlesAll?: boolean;
-  /** True if a title above all excerpts says how certain they are. */
-  isCertaintyTold?: boolean;
 }
 
 /** A row of an excerpt. Without a role, it is something that the excerpt is about, or a title. */
@@ -24,6 +22,10 @@ export interface CodeParagraph extends Paragraph {
   role?: 'values' | 'around' | 'table' | undefined;
   /** True for the main line of an excerpt. */
   isMain?: boolean;
+  /** True for a line that has a note, such as the outcome of its condition. */
+  hasOutcome?: boolean;
+  /** True for what only surrounds the evidence. A short error has room for it. */
+  isSurplus?: boolean;
 }
 
 /** A pipe has no width, but a note should stay near its line. */
@@ -36,6 +38,7 @@ const PIPE_COLUMNS = 140;
 const ORDER = {
   table: 0.25,
   laterTable: 1.5,
+  shortTable: 3.5,
   values: 0.5,
   subject: 1,
   context: 3,
@@ -45,6 +48,14 @@ const ORDER = {
   below: 1.75,
   valuesAround: 2.5,
 } as const;
+
+/** The lines around the first excerpt's subjects are evidence up to this order. */
+const NEAR_ORDER = 4;
+/** A guess after so many excerpts is no evidence. */
+const EARLY_GUESSES = 2;
+
+/** Beside a known mistake, a table of this size says more than the third line around a subject. */
+const SHORT_TABLE_ROWS = 5;
 
 /** A taller table may not fit a small window, so it does without its events if these would add rows. */
 const TABLE_ROWS_MAX = 14;
@@ -68,14 +79,33 @@ export function excerptParagraphs(
     const isLater = setting.isMistakeKnown && at > 0 && excerpt.lead !== undefined && !excerpt.isOtherSide;
     const start = Math.min((isCompact ? 1.4 : 2) * at + (isLater ? LATER : 0), LAST_START + at / 100);
     const context = earlier.some((each) => each.context === excerpt.context) ? undefined : excerpt.context;
-    return paragraphsOf(
+    const paragraphs = paragraphsOf(
       { ...excerpt, context, lines: newLines(excerpt, earlier) },
       { ...setting, width, start, isCompact },
     );
+    const isLateGuess = excerpt.certainty === 'guess' && at >= EARLY_GUESSES;
+    const evidence = isLateGuess ? new Set() : evidenceIn(paragraphs, start + (at === 0 ? NEAR_ORDER : 0), at === 0);
+    for (const each of paragraphs) each.isSurplus = !evidence.has(each);
+    return paragraphs;
   });
   if (table === undefined) return quoted.flat();
-  const order = setting.isMistakeKnown ? LAST_START : table.position === 0 ? ORDER.table : ORDER.laterTable;
+  const besideMistake = table.rows.length <= SHORT_TABLE_ROWS ? ORDER.shortTable : LAST_START;
+  const order = setting.isMistakeKnown ? besideMistake : table.position === 0 ? ORDER.table : ORDER.laterTable;
   return quoted.toSpliced(table.position, 0, tableParagraphs(table, order, setting.columns)).flat();
+}
+
+/**
+ * The rows of an excerpt that are not just its surroundings, with all rows on the way to them.
+ *
+ * @param withConditions true to count every condition that has run. A missing check is most often missing from one of these.
+ */
+function evidenceIn(paragraphs: readonly CodeParagraph[], nearOrder: number, withConditions: boolean): Set<Paragraph> {
+  const isEvidence = ({ role, order = 0, hasOutcome }: CodeParagraph) =>
+    role !== 'around' || order <= nearOrder || (withConditions && hasOutcome);
+  const evidence = new Set<Paragraph>(paragraphs.filter(isEvidence));
+  for (const { under, together = [] } of evidence)
+    for (const each of [under, ...together]) if (each) evidence.add(each);
+  return evidence;
 }
 
 /** A history with a gap would mislead, so a table is shown whole or not at all. Only a story may lose its beginning. */
@@ -112,8 +142,8 @@ function tableParagraphs(
 }
 
 /** `raft.go:41, in vote (a guess)` */
-function excerptTitle(excerpt: Omit<Excerpt, 'context'>, { isCertaintyTold }: ExcerptSetting): string {
-  const doubt = isCertaintyTold ? '' : certaintyWords('code', excerpt);
+function excerptTitle(excerpt: Omit<Excerpt, 'context'>): string {
+  const doubt = certaintyWords('code', excerpt);
   return `${excerpt.file}:${excerpt.line}${excerpt.function ? `, in ${excerpt.function}` : ''}${doubt && ` (${doubt})`}`;
 }
 
@@ -169,7 +199,7 @@ function paragraphsOf(
   });
   const blank = isCompact ? paragraph('', LAST_START) : start === 0 ? paragraph('', ORDER.blank) : above('');
   const sentence = lead === undefined || isCompact ? undefined : above(`${lead}:`, blank);
-  const name = paint.dim(excerptTitle(excerpt, setting));
+  const name = paint.dim(excerptTitle(excerpt));
   const needsNoName = isOfHeading && !titlesAll && excerpt.certainty === 'proved';
   const usualTitle = needsNoName ? sentence : above(name, sentence ?? blank, '  ');
   // A table leaves few rows, so the sentence then shares that of the title.
@@ -211,7 +241,7 @@ function paragraphsOf(
     const isAround = !ofSubjects.includes(line);
     const order = ofSubject + (isAround ? ORDER.around + distance : 0);
     own.order = start + order;
-    if (isAround) own.role = 'around';
+    if (isAround) Object.assign(own, { role: 'around', hasOutcome: line.note !== undefined });
     if (own !== mainRow)
       own.under =
         at === nearest ? gaps.find(({ outer }) => outer === at)?.mark : rows[at + Math.sign(nearest - at)]?.own;

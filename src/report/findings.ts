@@ -13,7 +13,7 @@ export interface MetFinding {
 const FINDING_WORDS: Readonly<Record<FindingReason, string>> = {
   'further check': 'the course’s tests do not check this',
   'later part': 'a later part of the lab will check this',
-  advice: 'the course does not require this in such a run',
+  advice: 'the course does not require your code to pass a run like this one',
   'data race': 'the course’s grading does not look for data races',
   'after Kill': 'the test can continue here, but this would abort the course’s tester',
   suspicion: 'labs cannot be sure that this is a bug, and it did no harm in this run',

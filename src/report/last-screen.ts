@@ -2,9 +2,18 @@ import type { ChalkInstance } from 'chalk';
 import { fitScreen, type Paragraph } from '../base/fit-screen.ts';
 import { showNumber } from '../base/show-number.ts';
 import { rowsOf, wrapText } from '../base/wrap-text.ts';
-import { causeParagraphs } from './cause-text.ts';
+import { causeHeading, causeParagraphs, fitCause, reachOf } from './cause-text.ts';
 import type { Cause } from './causes.ts';
-import { type Closing, causesAbove, lacksScore, nextLines, stopLines, tallyLine, whole } from './closing-lines.ts';
+import {
+  type Closing,
+  isExplainable,
+  lacksScore,
+  nextLines,
+  otherCauses,
+  stopLines,
+  tallyLine,
+  whole,
+} from './closing-lines.ts';
 import type { PartReport, ReportDocument } from './document.ts';
 import { partHeading } from './formats/list.ts';
 import { judge } from './judgement.ts';
@@ -22,12 +31,14 @@ export function lastScreen(
   paint: ChalkInstance,
   surroundings: Closing,
 ): string[] {
-  const { columns, rows } = surroundings.terminal ?? {};
+  const { terminal } = surroundings;
+  const { columns, rows } = terminal ?? {};
   const [first] = causes;
   const closing = (surroundings.hasStopped ? stopLines : closingParagraphs)(document, causes, paint, surroundings);
   if (first === undefined) return fitScreen(closing, { rows: Number.POSITIVE_INFINITY, columns });
   const all = [
-    ...causeParagraphs(first, { paint, columns, namesTests: !surroundings.hasStopped }, rows !== undefined),
+    ...causeParagraphs(first, { paint, columns, namesTests: !surroundings.hasStopped }),
+    ...(terminal === undefined ? otherHeadings(causes, paint, surroundings) : []),
     blank(1),
     ...closing,
   ];
@@ -36,10 +47,19 @@ export function lastScreen(
   const last = wrapText('', closing.at(-1)?.text ?? '', columns).replace(/.*\n/s, '');
   const room =
     rows - 1 - (surroundings.rowsBelow ?? 0) - (rowsOf(last + ' '.repeat(TIME_CHARS), columns) - rowsOf(last, columns));
-  const essential = all.filter(({ rank }) => rank === 'verdict');
+  const essential = all.filter(({ rank, isWhole }) => rank === 'verdict' && !isWhole);
   const share = Math.max(1, Math.floor(room / essential.length));
   for (const each of essential) each.rowsMax = Math.min(each.rowsMax ?? share, share);
-  return fitScreen(all, { rows: room, columns });
+  return fitCause(all, room, columns);
+}
+
+/** An editor or a CI job reads a pipe, and finds the places of the other causes in their headings. A terminal only counts them. */
+function otherHeadings(causes: readonly Cause[], paint: ChalkInstance, surroundings: Closing): Paragraph[] {
+  const lines = causes.slice(1).map((cause, at) => {
+    const command = isExplainable(cause, surroundings) ? `; labs explain ${at + 2}` : '';
+    return causeHeading(cause, paint, `${reachOf(cause)}${command}`);
+  });
+  return lines.length === 0 ? [] : [blank(1), ...['labs also found:', ...lines].map(whole)];
 }
 
 /** Everything below the first cause. Only the verdicts are essential. */
@@ -47,15 +67,16 @@ function closingParagraphs(
   document: ReportDocument,
   causes: readonly Cause[],
   paint: ChalkInstance,
-  { terminal, changes = [], next = [] }: Closing,
+  surroundings: Closing,
 ): Paragraph[] {
+  const { terminal, changes = [], next = [] } = surroundings;
   const { parts } = document;
   const optional = (text: string, order: number): Paragraph => ({ head: '', text, rank: 'proof', order, rowsMax: 4 });
   const points = [...skippedPointsText(outcomesOf(document)), ...otherPointsText(judge(document).tests)];
   return [
     optional(summaryHeading(parts, paint), 6),
     ...verdictLines(parts, causes, causes[0]).flatMap((line) => verdictParagraphs(line, paint)),
-    ...(terminal?.rows === undefined ? [] : causesAbove(causes).map((line) => optional(`  ${line}`, 0))),
+    ...(terminal === undefined ? [] : otherCauses(causes, surroundings).map((line) => whole(`  ${line}`))),
     blank(7),
     ...changes.map((line) => optional(line, 3)),
     ...points.map((line) => optional(line, 9)),

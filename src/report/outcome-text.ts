@@ -17,7 +17,7 @@ export function outcomeLine(test: TestOutcome): string {
 }
 
 function verdictLine({ verdict, shown, passed, runs }: TestOutcome): string {
-  const seeds = runs === 1 ? '' : `passed with ${passed} of ${runs} seeds`;
+  const seeds = runs === 1 ? '' : `passed with ${passed === 0 ? 'none' : passed} of ${runs} seeds`;
   if (verdict === 'passed') return seeds || 'passed';
   const what =
     verdict === 'skipped'
@@ -32,8 +32,8 @@ export function outcomeText(test: TestOutcome): string {
   if (details === '') return outcomeLine(test);
   return [
     details,
-    ...test.asides.map((aside) => `  note       ${aside}`),
-    ...(test.verdict === 'undecided' ? ['  verdict    none: this is not the submission’s fault'] : []),
+    ...test.asides.map((aside) => `  note      ${aside}`),
+    ...(test.verdict === 'undecided' ? ['  verdict   none: this is not the submission’s fault'] : []),
   ].join('\n');
 }
 

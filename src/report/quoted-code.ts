@@ -1,3 +1,4 @@
+import { stripVTControlCharacters } from 'node:util';
 import { Chalk, type ChalkInstance } from 'chalk';
 import { fitScreen, type Paragraph } from '../base/fit-screen.ts';
 import type { Excerpt } from '../testkit/lab-test/excerpt.ts';
@@ -6,8 +7,8 @@ import { raisedAt } from '../testkit/lab-test/user-scenario.ts';
 import type { FailureReport } from './document.ts';
 import { type CodeParagraph, type ExcerptSetting, excerptParagraphs, LAST_START } from './excerpt-paragraphs.ts';
 
-/** Without a window, a view gets about the lines that a large one has room for. */
-const UNFITTED_ORDER_MAX = LAST_START + 1.5;
+/** No view gets the lines beyond this order. */
+const ORDER_MAX = LAST_START + 1.5;
 /** Paints nothing. */
 export const PLAIN: ChalkInstance = new Chalk({ level: 0 });
 /** An autograder's page has about this much room beside the name of a row. */
@@ -44,14 +45,26 @@ function singleLines({ lines }: NonNullable<FailureReport['rootCause']>): Excerp
   );
 }
 
-/** The same as paragraphs. `isFitted` is false to leave out the lines that only a tall window shows. */
+/** The same as paragraphs. */
 export function codeParagraphs(
   { excerpts, table, place, mistake }: QuotedCode,
-  { isFitted, ...setting }: Omit<ExcerptSetting, 'isMistakeKnown' | 'place'> & { isFitted: boolean },
+  setting: Omit<ExcerptSetting, 'isMistakeKnown' | 'place'>,
 ): CodeParagraph[] {
-  const isMistakeKnown = mistake !== undefined;
-  const all = excerptParagraphs(excerpts, { ...setting, place, isMistakeKnown }, table);
-  return all.filter((each) => isFitted || isNear(each, all));
+  const all = excerptParagraphs(excerpts, { ...setting, place, isMistakeKnown: mistake !== undefined }, table);
+  return only(all, ({ order = 0 }) => order <= ORDER_MAX);
+}
+
+/** Leaves out the farthest of what only surrounds the evidence, until the code has no more words than this. The evidence stays. */
+export function withinWords(all: readonly CodeParagraph[], wordsMax: number): CodeParagraph[] {
+  const upTo = (most: number) => only(all, ({ order = 0, isSurplus }) => !isSurplus || order <= most);
+  const orders = new Set(all.flatMap(({ order, isSurplus }) => (isSurplus ? (order ?? []) : [])));
+  const most = [...orders].sort((a, b) => b - a).find((order) => wordsIn(upTo(order)) <= wordsMax);
+  return upTo(most ?? -1);
+}
+
+export function wordsIn(paragraphs: readonly Paragraph[]): number {
+  const text = stripVTControlCharacters(paragraphs.map(({ head, text }) => `${head} ${text}`).join(' '));
+  return text.split(/\s+/).filter(Boolean).length;
 }
 
 /** The same as plain text, for a view whose heading may have no place. */
@@ -60,14 +73,13 @@ export function codeText(
   columns: number = PLAIN_COLUMNS,
   rows: number = Number.POSITIVE_INFINITY,
 ): string {
-  const paragraphs = codeParagraphs(code, { paint: PLAIN, columns, titlesAll: true, isFitted: false });
+  const paragraphs = codeParagraphs(code, { paint: PLAIN, columns, titlesAll: true });
   return fitScreen(paragraphs, { rows, columns }).filter(Boolean).join('\n');
 }
 
 /** A title has no order of its own, and stays with its main line. */
-function isNear(paragraph: Paragraph, all: readonly Paragraph[]): boolean {
-  const { order } = paragraph;
-  return order === undefined
-    ? all.some((each) => each.under === paragraph && isNear(each, all))
-    : order <= UNFITTED_ORDER_MAX;
+function only(all: readonly CodeParagraph[], isKept: (paragraph: CodeParagraph) => boolean): CodeParagraph[] {
+  const stays = (paragraph: CodeParagraph): boolean =>
+    paragraph.order === undefined ? all.some((each) => each.under === paragraph && stays(each)) : isKept(paragraph);
+  return all.filter(stays);
 }

@@ -101,8 +101,10 @@ test('one mistake is told once, with one next step', async () => {
 test('the list, too, tells one mistake once', async () => {
   const cwd = folderWith({ 'raft.ts': raftModule(`return ${IDLE_RAFT};`) });
   const { stdout } = await labs(['test', '2A', '--seeds', '1', '--jobs', '1', '--reporter', 'list'], { cwd });
-  expect(stdout.match(/^FAIL /gm)).toHaveLength(1);
-  expect(stdout).toMatch(/same in +\d+ more tests fail in this way \(costs \d+ points in all\): 2A\/re-election, /);
+  expect(stdout.match(/\berror: /g)).toHaveLength(1);
+  expect(stdout).toMatch(
+    /fails +2A\/initial-election and \d+ more tests; costs \d+ points\n +same in +2A\/re-election, /,
+  );
   expect(stdout).toMatch(
     /\nnext: labs explain 2A\/initial-election@1v\d+ .*\n\nThe course’s tests: .*\n0 passed, .*\n$/,
   );

@@ -256,9 +256,9 @@ function stubsOf({ tests, workspace, settings }: Plan): StubbedLab[] {
 
 /** What does not fail the job gets one line. The summary has the rest. */
 function causeInLog(cause: Cause, { document, required }: Outcome): string {
-  if (cause.severity === 'warning') return causeHeading(cause, chalk, undefined, `(${reachOf(cause)})`);
+  if (cause.severity === 'warning') return causeHeading(cause, chalk, reachOf(cause));
   if (!cause.outcomes.some(({ id }) => required.has(id)))
-    return causeHeading(cause, chalk, undefined, `(in ${cause.run.id}, which may fail)`);
+    return causeHeading(cause, chalk, `in ${cause.run.id}, which may fail`);
   const { replay, kind } = cause.failure;
   const isListed = document.base?.tests.some(({ id }) => id === cause.run.id);
   const rows = replay === '' || kind === 'build' || isListed ? [] : [`  replay    ${replay}`];

@@ -120,7 +120,7 @@ export function outcomesFor(
 /** A line for each warning, with the command that explains it. */
 function warningsIn(causes: readonly Cause[]): string[] {
   return causes.flatMap((cause, place) =>
-    cause.severity === 'warning' ? causeHeading(cause, PLAIN, undefined, `(labs explain ${place + 1})`) : [],
+    cause.severity === 'warning' ? causeHeading(cause, PLAIN, `labs explain ${place + 1}`) : [],
   );
 }
 

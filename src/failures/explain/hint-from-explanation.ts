@@ -1,6 +1,7 @@
 import { showNumber } from '../../base/show-number.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { withGoNames } from '../../testkit/lab-test/go-names.ts';
+import { inLanguage } from '../../testkit/lab-test/in-language.ts';
 import type { RootCause } from '../../testkit/lab-test/root-cause.ts';
 import { hasOwnPlace, type RunFailure } from '../../testkit/lab-test/test-run.ts';
 import type { KeyEvent } from '../obligations/key-event.ts';
@@ -44,7 +45,9 @@ export function hintFromExplanation(
   const wrong = mistakeIn(explanation);
   if (wrong === undefined) return plainHint(linesOf(hint));
   const step = shownLine(sentenceOf(run, wrong), SEEN_CHARS_MAX);
-  const rule = wrong.rule && (run.record.hasGoNames ? withGoNames(RULES[wrong.rule]) : RULES[wrong.rule]);
+  const worded = (text: string) =>
+    run.record.hasGoNames ? withGoNames(inLanguage(text, 'Go')) : inLanguage(text, 'TypeScript');
+  const rule = wrong.rule && worded(RULES[wrong.rule]);
   const namesStep = rule !== undefined || wrong.certainty !== 'seen' || !(hint || usualCauses);
   const rest = [namesStep ? rule : hint, wrong.isOfRaft && hasService(run) && BELOW_SERVICE];
   return {

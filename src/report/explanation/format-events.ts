@@ -10,13 +10,13 @@ import { GUESSES_MAX, isSameLine, type Line } from '../../failures/slice/suspect
 import { certaintyWords } from '../../testkit/lab-test/certainty.ts';
 import { isFirstBoot, type RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { LastMoment } from '../../testkit/lab-test/root-cause.ts';
-import { markedSteps } from '../log/run-log.ts';
+import { GUESSED_CAUSE, markedSteps } from '../log/run-log.ts';
 import { type NameLine, quoteOf } from './format-code.ts';
 import { headsOf } from './time-columns.ts';
 
 const MARKS: Readonly<Record<string, { sign: string; rank: Rank }>> = {
   before: { sign: chalk.green('✓'), rank: 'change' },
-  origin: { sign: chalk.yellow('?'), rank: 'line' },
+  origin: { sign: chalk.yellow('→'), rank: 'line' },
   mistake: { sign: chalk.red.bold('✗'), rank: 'verdict' },
   consequence: { sign: chalk.red('→'), rank: 'change' },
 };
@@ -50,8 +50,6 @@ interface EventOptions {
   moments: readonly LastMoment[];
   /** Without a proved place, the last moments get their rows before any guess. */
   hasPlace: boolean;
-  /** True if the code below the events is marked as a guess. */
-  isGuessMarked: boolean;
   /** False to show only the last moments. */
   hasSteps: boolean;
 }
@@ -86,7 +84,7 @@ export function eventsOf(
     if (mark === undefined) row.rank = 'rest';
     return [row, { head: '      ', text: quote, paint: 'cyan', rank: rest.quoteRank ?? rest.rank, under: row }];
   });
-  const legend = [...new Set(all.flatMap((row) => legendOf(row, full, options)))].join(', ');
+  const legend = [...new Set(all.flatMap((row) => legendOf(row, full)))].join(', ');
   const titled = (words: string) => `${words}${legend && ` (${legend})`}:`;
   const otherwise = titled(
     full.question && !all.some(({ mark }) => mark) ? 'The last moments' : 'In the order of time',
@@ -98,10 +96,9 @@ export function eventsOf(
   return { title, rows, refersTo: { rows: ofHistory, otherwise } };
 }
 
-function legendOf({ mark, moment }: TimedRow, { explanation }: FullExplanation, options: EventOptions): string | [] {
+function legendOf({ mark, moment }: TimedRow, { explanation }: FullExplanation): string | [] {
   const wrong = mark === MARKS.mistake && explanation.keyEvents.find(({ event }) => event === moment);
-  if (wrong && wrong.certainty === 'guess' && options.isGuessMarked) return '✗ the step to read first';
-  return wrong ? `✗ ${certaintyWords('step', wrong)}` : mark === MARKS.origin ? '? a possible cause' : [];
+  return wrong ? `✗ ${certaintyWords('step', wrong)}` : [];
 }
 
 /** Adds the last moments to some rows, and sorts them. A row that tells the same gets the moment's rank and lines instead. */
@@ -168,7 +165,7 @@ function stepsOf(full: FullExplanation, name: NameLine): TimedRow[] {
       atMs,
       who: words.who,
       topic: words.topic,
-      text: `${shownLine(words.text, TEXT_CHARS_MAX)}${crashes ? '; the crash follows' : ''}${named}`,
+      text: `${shownLine(words.text, TEXT_CHARS_MAX)}${crashes ? '; the crash follows' : ''}${mark === MARKS.origin ? ` (${GUESSED_CAUSE})` : ''}${named}`,
     };
     if (mark) {
       const paint = mark === MARKS.mistake ? 'red' : undefined;

@@ -21,7 +21,7 @@ import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import { runLog } from '../log/run-log.ts';
 import { type NameLine, quoteOf, shortNames } from './format-code.ts';
 import { eventsOf } from './format-events.ts';
-import { quotesGuess, type Story, section } from './format-explanation.ts';
+import { type Story, section } from './format-explanation.ts';
 import { headsOf } from './time-columns.ts';
 
 const PRINTS_MAX = 12;
@@ -58,7 +58,6 @@ export function storyOf(failure: RunFailure | null, full: FullExplanation | unde
     markedStep: marked && sentenceOf(full.explanation.run, marked),
     // The usual causes are guesses, which a step that was found in the run supersedes.
     advice: { hint: besideStep, usualCauses: namesStep ? undefined : failure?.usualCauses },
-    hintNamesStep: namesStep,
     stall,
     closerLook: closerLook(full, moments, code?.place !== undefined),
   };
@@ -95,7 +94,6 @@ function paragraphsOf(
     isWhole,
     moments,
     hasPlace: place !== undefined,
-    isGuessMarked: quotesGuess(shown),
     hasSteps: hasServers && (isWhole || isProved || (stall.length === 0 && !hasOnlyEnding)),
   });
   if (hasTable) for (const row of events.rows) row.rank = row.rank === 'rest' ? 'rest' : 'detail';

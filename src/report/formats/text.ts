@@ -2,7 +2,7 @@ import type { ChalkInstance } from 'chalk';
 import { fitScreen } from '../../base/fit-screen.ts';
 import { rowsOf, wrapText } from '../../base/wrap-text.ts';
 import { asideLines } from '../asides.ts';
-import { causeHeading, causeText, reachOf } from '../cause-text.ts';
+import { causeText } from '../cause-text.ts';
 import { type Cause, causesOf } from '../causes.ts';
 import { type Closing, luckText } from '../closing-lines.ts';
 import type { PartReport, ReportDocument } from '../document.ts';
@@ -15,14 +15,11 @@ import { outcomesOf } from '../test-outcome.ts';
 import { verdictLines } from '../verdict-lines.ts';
 import { partHeading } from './list.ts';
 
-/** The report for people: a line for each cause, the one to fix first in full, and the verdicts. */
+/** The report for people: the error to fix first, and the verdicts. */
 export const text: ReportFormat = {
   name: 'text',
   render: (document) => `${reportText(document, PLAIN)}\n`,
 };
-
-/** At most this many warnings fit a screen, beside the one in full. */
-const WARNINGS_MAX = 4;
 
 /** A terminal scrolls, so the most important things come last. */
 export function reportText(document: ReportDocument, paint: ChalkInstance, surroundings: Closing = {}): string {
@@ -40,7 +37,6 @@ export function reportText(document: ReportDocument, paint: ChalkInstance, surro
     notes.map(wrapped),
     pollingNote(document).map((line) => line.trimEnd()),
     runs.flatMap((run) => luckText(run, paint, terminal)),
-    laterCauses(causes, paint, terminal?.columns),
     lastScreen(document, causes, paint, surroundings),
   ]);
 }
@@ -50,20 +46,6 @@ function paragraphsText(paragraphs: readonly (readonly string[])[]): string {
     .filter(({ length }) => length > 0)
     .map((lines) => lines.join('\n'))
     .join('\n\n');
-}
-
-/** A line for each cause but the first, the least urgent at the top. @param columns absent for an editor or a file, which have room. */
-function laterCauses(causes: readonly Cause[], paint: ChalkInstance, columns: number | undefined): string[] {
-  const errors = causes.filter(({ severity }) => severity === 'error').length;
-  const shown = columns === undefined ? causes : causes.slice(0, errors + WARNINGS_MAX);
-  const lines = shown.slice(1).map((cause, place) => {
-    const command = cause.run.realClock === undefined ? `labs explain ${place + 2}` : [];
-    const aside = [reachOf(cause), command].flat().join('; ');
-    return causeHeading(cause, paint, columns, `(${aside})`);
-  });
-  const left = causes.length - shown.length;
-  const more = `and ${left} more ${left === 1 ? 'warning' : 'warnings'}; --reporter list shows all`;
-  return [...lines, ...(left === 0 ? [] : [paint.dim(more)])].reverse();
 }
 
 function figuresOf(document: ReportDocument): string[] {

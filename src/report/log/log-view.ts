@@ -14,7 +14,7 @@ export const LOG_MARKS: Readonly<Record<LogEntry['kind'], string>> = {
   print: ' ',
   fault: '!',
   before: '✓',
-  origin: '?',
+  origin: '→',
   mistake: '✗',
   consequence: '→',
 };

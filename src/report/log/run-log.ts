@@ -3,6 +3,9 @@ import type { ExplainedEvents } from '../../failures/explain/explained-events.ts
 import { type LogEntry, printedText } from '../../testkit/lab-test/observed-run/log-entry.ts';
 import type { RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
 
+/** Follows a step that may be correct, but to which the failure has been traced. */
+export const GUESSED_CAUSE = 'a guess at the cause';
+
 const MARK_CHARS_MAX = 400;
 
 /** The log of a recorded run: prints, faults and marked steps, in the order of time. */
@@ -41,6 +44,14 @@ export function markedSteps({ run, keyEvents, decisiveEvents }: ExplainedEvents)
     if (step === undefined) return [];
     const who = run.name(step.node);
     const kind = role === 'before' && decisiveEvents.includes(event) ? 'origin' : role;
-    return [{ kind, moment: event, atMs: step.atMs, who, text: shownLine(text, MARK_CHARS_MAX) }];
+    return [
+      {
+        kind,
+        moment: event,
+        atMs: step.atMs,
+        who,
+        text: `${shownLine(text, MARK_CHARS_MAX)}${kind === 'origin' ? ` (${GUESSED_CAUSE})` : ''}`,
+      },
+    ];
   });
 }

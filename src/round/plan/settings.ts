@@ -57,7 +57,7 @@ export function settingsFor(command: PlanCommand, options: TestOptions, workspac
   const isSingle = isReplay || verbose || inspect !== undefined;
   const asked = styleOf(reports.reporter.name);
   // The list has all details, and its rows divide what the servers print.
-  const style = asked && (isSingle || checkDeterminism) ? 'list' : asked;
+  const style = asked && (verbose || inspect !== undefined || checkDeterminism) ? 'list' : asked;
   const isOnlyForPeople =
     style !== undefined && !isReplay && !checkDeterminism && reports.files.length === 0 && html === undefined;
   const formats = [reports.reporter, ...reports.files.map(({ format }) => format)];

@@ -94,7 +94,10 @@ function contractOf(lab: DeclaredLab): Contract {
   const contract = new Contract(lab.name, lab.title, isOnRaft ? [NETWORK, RAFT] : [NETWORK]);
   const all: NonNullable<DeclaredLab['rules']> = { ...RULES, ...modelRules(lab), ...lab.rules };
   for (const [id, { sentence, kind = 'safety', isMinor, hint }] of Object.entries(all)) {
-    const facts = { ...(isMinor && { isMinor }), ...(hint !== undefined && { hint }) };
+    const facts = {
+      ...(isMinor && { isMinor }),
+      ...(hint !== undefined && (lab.rules?.[id] ? { courseHint: hint } : { hint })),
+    };
     contract.rule(id, { kind, sentence, course: lab.title, ...facts });
   }
   return contract;

@@ -34,11 +34,12 @@ export interface Hint {
 
 /** The advice of a failure and of its remarks, the likeliest first. */
 export function hintsOf(failure: RunFailure): Hint[] {
-  const hints = withRemarks(failure).flatMap(({ hint, usualCauses }): Hint | [] => {
-    if (hint) return { text: hint, isGeneral: false };
-    return usualCauses ? { text: `Usual causes: ${usualCauses}`, isGeneral: true } : [];
-  });
-  return uniqueBy(hints, ({ text }) => text);
+  const specific = (text = ''): Hint[] =>
+    text.split('\n').flatMap((line) => (line ? { text: line, isGeneral: false } : []));
+  const hints = withRemarks(failure).flatMap(({ hint, usualCauses }) =>
+    hint || !usualCauses ? specific(hint) : { text: `Usual causes: ${usualCauses}`, isGeneral: true },
+  );
+  return uniqueBy([...specific(failure.courseHint), ...hints], ({ text }) => text);
 }
 
 export function hintText(hints: readonly Hint[]): string {

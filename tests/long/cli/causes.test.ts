@@ -22,7 +22,7 @@ async function report(cwd, ...words) {
   return { text: stable(stdout).replaceAll(labsCommand(cwd), 'labs'), stderr };
 }
 
-test('two mistakes are two entries, and the one to fix first comes last', async () => {
+test('two mistakes are two entries, and only the one to fix first is told in full', async () => {
   const { text, stderr } = await report(buggyReference(reduceThrows, commitsOldTermsInline), ...TESTS);
   expect(withoutNotes(stderr)).toMatch(/^first failure: [^\s@]+: /);
   expect(text).toMatchInlineSnapshot(`
@@ -33,8 +33,6 @@ test('two mistakes are two entries, and the one to fix first comes last', async 
       ✓ the course’s tests: 1 of 1 pass, in one run
     2C  Raft: persistence   0 of 2 points
       ✗ our stricter tests: 0 of 1 pass, after one run
-
-    raft/leader.ts:126:3: error: servers disagree about index 2: different commands were applied there (fails 1 test; labs explain 2)
 
     mapreduce/run-reduce.ts:14:9: error: worker 1 crashed: Error: not written yet
 
@@ -48,6 +46,9 @@ test('two mistakes are two entries, and the one to fix first comes last', async 
       on worker 1 at 1,157 ms
 
       fails     1/wc; costs 1 point
+
+    labs also found:
+    raft/leader.ts:126:3: error: servers disagree about index 2: different commands were applied there (fails 1 test; labs explain 2)
 
     All parts together   2 of 5 points
       ✗ the course’s tests: 1 of 2 pass, in one run
@@ -68,7 +69,7 @@ test('explain, replay and shrink take a number or a test of the last report', as
   expect(await told('explain')).toContain('`labs test` has no report for this folder yet');
   await report(cwd, ...TESTS);
   expect(await told('explain')).toMatch(/^next: .* explain 1\/wc@1v\d+ /m);
-  expect(await told('replay', '2')).toContain('FAIL 2C/figure-8-commit');
+  expect(await told('replay', '2')).toMatch(/fails +2C\/figure-8-commit/);
   expect(await told('replay', 'TestInitialElection2A')).toContain('1 passed, 0 failed');
   expect(await told('shrink', '--runs', '1')).toContain('labs replay 1-wc@1.json');
   expect(await told('explain', '3')).toContain('expected a number from 1 to 2');

@@ -51,7 +51,7 @@ describe('0.2.0', () => {
     expect((await labs(['fuzz', '3A', '--events', '1', '--corpus', 'fuzz.jsonl', ...BOB], { cwd })).stdout).toContain(
       'known  3A/re-election@362285  still fails',
     );
-    expect((await labs(['replay', 'shrunk-run.json', ...BOB], { cwd })).stdout).toMatch(/FAIL 3A\/re-election/);
+    expect((await labs(['replay', 'shrunk-run.json', ...BOB], { cwd })).stdout).toMatch(/fails +3A\/re-election/);
   });
 });
 

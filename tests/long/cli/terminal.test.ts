@@ -19,7 +19,7 @@ describe.skipIf(!HAS_TERMINAL)('in a terminal', () => {
       inTerminal(`labs test 3A --seeds 1 --jobs 1 ${options}`, { columns, cwd: stub() }).screen();
     const [text, list] = [await screenOf(''), await screenOf('--reporter list')];
     expect(text).toContainEqual(expect.stringMatching(/^ {2}fails +3A\/initial-election/));
-    expect(list).toContain(`  replay     labs replay 3A/initial-election@1v${EDITION}`);
+    expect(list).toContain(`  replay    labs replay 3A/initial-election@1v${EDITION}`);
     expect([...text, ...list].filter(({ length }) => length > columns)).toEqual([]);
   });
 

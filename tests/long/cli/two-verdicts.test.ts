@@ -63,7 +63,7 @@ describe('the course’s verdict', () => {
     expect(exitCode).toBe(1);
     expect(stdout).toMatch(/ok +3C\/unreliable-agree .*\n +FAIL +stricter 3C\/unreliable-agree@1v\d+ +persist before/);
     const alone = await list('3C/unreliable-agree');
-    expect(alone.stdout).toContain('stricter   3C/unreliable-agree passes the course’s checks: this is a stricter one');
+    expect(alone.stdout).toContain('stricter  3C/unreliable-agree passes the course’s checks: this is a stricter one');
     expect(stable(stdout).split('\n').slice(-2)).toEqual([
       'The course’s tests: 1 of 1. Our stricter tests: 0 of 1. Our stricter checks fail in 1 of the course’s tests.',
       '0 passed, 2 failed   0 of 2 points   N s',
@@ -140,12 +140,14 @@ describe('a finding', () => {
     const folder = buggyReference(followerDoesNotPersist);
     const { stdout, exitCode } = await test(folder, '3B/basic-agree', '3B/fail-agree', '--reporter', 'list');
     expect(exitCode).toBe(0);
-    expect(stdout.match(/^WARNING .*/gm)).toEqual([
-      expect.stringMatching(/^WARNING 3B\/basic-agree \(costs no points\): server \d replied before it persisted/),
+    expect(stdout.match(/\bwarning: .*/g)).toEqual([
+      expect.stringMatching(/^warning: server \d replied before it persisted/),
     ]);
-    expect(stdout).toContain('1 more test shows this: 3B/fail-agree');
+    expect(stdout).toMatch(
+      /test +3B\/basic-agree and 1 more test\n +points +none are lost.*\n +same in +3B\/fail-agree/,
+    );
     const replayed = await labs(/replay +labs (.+)/.exec(stdout)[1].split(' ').concat('--reporter', 'list'));
-    expect([replayed.exitCode, replayed.stdout]).toEqual([1, expect.stringContaining('FAIL 3B/basic-agree')]);
+    expect([replayed.exitCode, replayed.stdout]).toEqual([1, expect.stringMatching(/fails +3B\/basic-agree/)]);
   });
 
   it('is advice if the failure needs a slow clock, which it names', async () => {

@@ -30,7 +30,7 @@ describe('labs test', () => {
     const options = ['--seeds', '2', '--bail', '--jobs', '1', '--reporter', 'list'];
     const run = await labs(['test', '2A', ...options, '--submission', folder]);
     expect(run.exitCode).toBe(1);
-    const failure = run.stdout.slice(run.stdout.indexOf('\nFAIL') + 1, run.stdout.lastIndexOf('\n\nnext:') + 1);
+    const failure = run.stdout.slice(run.stdout.indexOf('\nerror: ') + 1, run.stdout.lastIndexOf('\n\nnext:') + 1);
     const [, replay = ''] = /replay +labs (.+)/.exec(failure) ?? [];
     expect(withEditionAsN(stable(failure, folder))).toMatchInlineSnapshot(`
       "FAIL 2A/many-elections (costs 2 points): server 6 voted for two candidates in term 2
@@ -57,7 +57,8 @@ describe('labs test', () => {
 
     const replayed = await labs(replay.split(' '));
     expect(replayed.exitCode).toBe(1);
-    expect(replayed.stdout).toContain(failure.trimEnd());
+    expect(replayed.stdout).toContain(failure.slice(0, failure.indexOf('│')));
+    expect(replayed.stdout).toContain(failure.slice(failure.indexOf('  expected  '), failure.indexOf('  fails  ')));
   });
 
   it('shows what the servers print with --verbose, and changes nothing by it', async () => {

@@ -23,7 +23,7 @@ test('a bug is found once, kept, and looked at first the next time, whatever the
 
   const [found] = first.corpus.split('\n').map((line) => line && JSON.parse(line));
   const replayed = await labs(['replay', found.run, ...options.slice(0, 2)], { cwd });
-  expect(replayed.stdout).toContain(`replay     labs replay ${found.run}`);
+  expect(replayed.stdout).toContain(`next: labs explain ${found.run}`);
   expect(replayed.exitCode).toBe(1);
 
   // A process that died in the middle of a line leaves such a fragment.

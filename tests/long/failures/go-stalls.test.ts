@@ -20,9 +20,7 @@ test.skipIf(!hasGo())('a clerk that asks a group which has left shows its caller
   expect(report).toMatch(
     /clerk \d +\S*Get to server-1-0, .* failed: down.*\n +#\d+ +faults +no majority of server-1-0/,
   );
-  expect(report).toMatch(
-    /client\.go:\d+, in Get \(may be correct\): the call comes from.*│ +reply := ck\.Group\.Get\(key, 0\)/s,
-  );
+  expect(report).toMatch(/client\.go:\d+, in Get: the call comes from.*│ +reply := ck\.Group\.Get\(key, 0\)/s);
   expect(report).toMatch(/group\.go:\d+, in .*│ +for /s);
 });
 

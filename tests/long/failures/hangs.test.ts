@@ -59,7 +59,7 @@ const VALUES = 'const values = new Map<string, string>();';
 const CLERKS = {
   'never returns a good reply': [
     [inStore(RETURNS, `if (sequence === 3) await new Promise(() => {});\n${RETURNS}`)],
-    /in ask \(may be correct\): .*\n.* await new Promise[^\n]*→ waits since/s,
+    /in ask: .*\n.* await new Promise[^\n]*→ waits since/s,
   ],
   'backs off from a wrong refusal': [
     [
@@ -68,7 +68,7 @@ const CLERKS = {
       inStore(RETURNS, "if (typeof answer === 'string') return answer;"),
       inStore('pause(RETRY_PAUSE_MS)', 'pause(ms)'),
     ],
-    /in Get \(may be correct\): server rejects .*'ErrBusy' \}; +→ yes/s,
+    /in Get: server rejects .*'ErrBusy' \}; +→ yes/s,
   ],
 };
 

@@ -40,7 +40,7 @@ test('the variable that happens to hold a key is not offered with --var', async 
   expect(storyOf(full.failure, full, full).closerLook).toMatch(/^--at /);
 });
 
-test('the usual causes leave a full screen before anything that was seen', async () => {
+test('a hint and the usual causes stay on a full screen', async () => {
   const full = await explainedBug('K29');
   const hints = [
     { text: 'Usual causes: one; two', isGeneral: true },
@@ -50,9 +50,7 @@ test('the usual causes leave a full screen before anything that was seen', async
     formatExplanation({ failure: full.failure, hints }, storyOf(full.failure, full, full), { rows, columns: 80 }).join(
       '\n',
     );
-  expect(screen(100)).toMatch(/critical section.*Usual causes/s);
-  expect(screen(12)).toContain('critical section');
-  expect(screen(12)).not.toContain('Usual causes');
+  for (const rows of [12, 100]) expect(screen(rows)).toMatch(/Usual causes.*critical section/s);
 });
 
 test('a worker that has crashed is not said to be busy', async () => {

@@ -101,7 +101,7 @@ describe.skipIf(!hasGo()).each(MACHINES)('the explanation of a handout’s own t
     expect(stdout).toMatch(
       /\nat the end, the test’s call waits in time\.Sleep:\n +\S*council\.go:\d+.*\n(.*\n)*.*│ +time\.Sleep\(.*→ waits/,
     );
-    expect(stdout).not.toMatch(/Guesses|^ +place +\S+\.go/m);
+    expect(stdout).not.toMatch(/failure depends on|^\S+\.go:\d+:\d+: error/m);
   });
 
   if (isWasm)
@@ -111,18 +111,19 @@ describe.skipIf(!hasGo()).each(MACHINES)('the explanation of a handout’s own t
       expect(
         told.replace(/v\d+-wasm --tester.*/s, '').replaceAll(/goroutine \d+/g, 'goroutine'),
       ).toMatchInlineSnapshot(`
-        "The last output:
+        "error: too few
+
+        The last output:
           1,500.1 ms  counted 1
-        The code (a guess):
-          council/council_test.go:57
+
+        The code:
+          council/council_test.go:57 (a guess)
           56 │ func TestRaceAlone(t *testing.T) {
           57 │   go func() { count++ }()
           58 │   time.Sleep(1500 * time.Millisecond)
           59 │   fmt.Print("counted ")
 
-        too few
-          expected  TestNoRaft passes
-          actual    the code also has a data race on count: one goroutine writes count without a lock, and another one reads it without a lock
+          details   the code also has a data race on count: one goroutine writes count without a lock, and another one reads it without a lock
           where     at council.TestNoRaft (council/council_test.go:65)
                     goroutine writes it without a lock
                     at council.TestRaceAlone.func1 (council/council_test.go:57)

@@ -27,11 +27,11 @@ describe.skipIf(!hasGo() || whyNoNativeMachine())('where goroutines wait', () =>
     const put = 'return ck.Group.Put(rpc.PutArgs{Key: key, Value: value, Version: version}, 0)';
     const cwd = handout2026({ 'kvraft1/client.go': [put, PUT_THAT_HANGS] });
     const { stdout: report } = await labs(['test', 'TestBasic4B', '--course', 'handout', ...ONE_RUN], { cwd });
-    expect(report).toMatch(/did not finish.*client\.go:\d+, in Put \(may be correct\)\n.*│ +select \{ +→ waits/s);
+    expect(report).toMatch(/did not finish.*client\.go:\d+, in Put\n.*│ +select \{ +→ waits/s);
     const { stdout: ofPort } = await labs(['explain', '4B/basic@1v9'], { cwd });
     expect(ofPort).toMatch(/^clerk \d’s Put\(.*, still waiting at /m);
     expect(ofPort).toMatch(
-      /client\.go:\d+, in Put \(may be correct\): the waiting client is here\n(.*(│|\.\.\.).*\n)*.*│ +select \{ +→ waits/,
+      /client\.go:\d+, in Put: the waiting client is here\n(.*(│|\.\.\.).*\n)*.*│ +select \{ +→ waits/,
     );
     expect(report).not.toMatch(/answers <- err +→/);
     expect(ofPort).not.toMatch(/answers <- err +→|^guess/im);

@@ -91,4 +91,7 @@ test('a short run is shown with only the faults that it needs, and its test stil
   const [run] = JSON.parse(again.stdout).parts[0].tests;
   expect(run).toMatchObject({ status: 'failed', seed: 1 });
   expect(run.strategy).toBeUndefined();
+  expect((await labs(['explain', ...options], { cwd })).stdout).toContain(
+    'short run it fails with only these faults: ',
+  );
 });

@@ -88,7 +88,7 @@ describe('the explanation of a sharded service follows the shard', () => {
       patches.map(({ file, find, replace }) => inFile(file)(find, replace)),
     );
     expect(screen.replaceAll(/\s+/g, ' ')).toMatch(
-      /^The history of key .*\[kv-store\.ts:\d+\].*" → "[^"]*", as sent by group \d+ at [\d,]+ ms in InstallShard.*in install \(may be correct\): the change at/,
+      /^The history of key .*\[kv-store\.ts:\d+\].*" → "[^"]*", as sent by group \d+ at [\d,]+ ms in InstallShard.*in install: the change at/,
     );
   });
 

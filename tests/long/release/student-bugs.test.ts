@@ -272,7 +272,7 @@ describe.skipIf(!hasGo())('a bug that students have had in Go', () => {
     const { stdout } = await labs(['explain', '2A/swarm@1'], { cwd });
     const [mistake = ''] = /^✗.*/m.exec(stdout) ?? [];
     expect(mistake).toMatch(/counts a stale vote/);
-    expect(stdout).toMatch(/^The code( \(a guess\))?:\n +\S*election\.go:\d+, in requestVote/m);
+    expect(stdout).toMatch(/^The code:\n +\S*election\.go:\d+, in requestVote/m);
     expect(stdout).toContain('if rf.role != candidate || !reply.VoteGranted {');
     expect(stdout).not.toContain('Raft.AppendEntries');
   });

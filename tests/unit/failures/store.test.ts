@@ -120,7 +120,7 @@ test.each([
 
 test.each([
   [undefined, '"a"', 'none → "a"'],
-  ['"abc0123456789"', '"abc01234567890123456789"', '"…3456789" → "…34567890123456789"'],
+  ['"abcd0123456789"', '"abcd01234567890123456789"', '"…3456789" → "…34567890123456789"'],
   [`"${'x'.repeat(30)}a${'x'.repeat(9)}"`, `"${'x'.repeat(40)}"`, '"…xxxxxxxaxxxxxxxxx" → "…xxxxxxxxxxxxxxxxx"'],
   [
     `"${'x'.repeat(30)}" (length 90)`,

@@ -4,7 +4,6 @@ import { SourceFiles } from '../../../src/failures/own-code/source-files.ts';
 import { rootCauseOf } from '../../../src/failures/root-cause/root-cause-of.ts';
 import { causesOf } from '../../../src/report/causes.ts';
 import { github } from '../../../src/report/formats/github.ts';
-import { failureRows } from '../../../src/report/formats/list.ts';
 import { reportText } from '../../../src/report/formats/text.ts';
 import { NO_DATA_RACE } from '../../../src/testkit/lab-test/data-races.ts';
 import { folderWith } from '../../cli/labs.ts';
@@ -117,7 +116,7 @@ test('a run without a verdict is a note, and no error', () => {
   expect(text).not.toMatch(/error:|fails/);
 });
 
-test('a window breaks headings between words, and an editor gets them whole', () => {
+test('a window has one error and counts the others, and an editor gets their headings below it', () => {
   const message = 'server 0 removes index 5 from its log because of an AppendEntries that ends at index 2';
   const document = documentOf([
     part(
@@ -128,8 +127,11 @@ test('a window breaks headings between words, and an editor gets them whole', ()
   const terminal = { columns: 80, labs: 'labs', tokenWidth: 0, titleWidth: 0 };
   const text = reportText(document, new Chalk({ level: 0 }), { terminal });
   expect(text.split('\n').filter(({ length }) => length > 80)).toEqual([]);
-  expect(text).toContain('(fails 1 test; labs explain 2)');
-  expect(reportText(document, new Chalk({ level: 0 }))).toContain(`${message} (fails 1 test; labs explain 2)`);
+  expect(text.match(/error: server/g)).toHaveLength(1);
+  expect(text).toContain('labs found 1 more error: see labs explain 2.');
+  expect(reportText(document, new Chalk({ level: 0 }))).toMatch(
+    new RegExp(`fails +2A/x.*\\n\\nlabs also found:\\n.*${message} \\(fails 1 test; labs explain 2\\)`),
+  );
 });
 
 test('the course’s tests come before further checks, and an earlier part before a later one', () => {
@@ -152,7 +154,7 @@ test('a passing part with many warnings fits a screen, and says what it leaves o
   const terminal = { columns: 80, labs: 'labs', tokenWidth: 0, titleWidth: 0 };
   const text = reportText(documentOf([part('2A', [run({ findings })])]), new Chalk({ level: 0 }), { terminal });
   expect(text.split('\n').length).toBeLessThanOrEqual(24);
-  expect(text).toContain('and 26 more warnings');
+  expect(text).toContain('labs found 29 more warnings: see labs explain 2 to 30.');
 });
 
 test('general advice gives way to a hint about the run, and a long value is cut with a mark', () => {
@@ -181,14 +183,13 @@ const IN_VOTE = {
 };
 
 test.each([
-  ['is from an earlier release', undefined, 'where raft.go:19'],
-  ['has no room for code', [], 'where raft.go:19'],
-  ['quotes the proved line', [IN_VOTE], 'code raft.go:19, in vote'],
-  ['quotes what it has seen', [{ ...IN_VOTE, certainty: 'seen' }], 'code raft.go:19, in vote (may be correct)'],
-  ['quotes a guess', [{ ...IN_VOTE, certainty: 'guess' }], 'code raft.go:19, in vote (a guess)'],
-])('a report that %s names the line', (_, excerpts, expected) => {
+  ['proved', undefined],
+  ['seen', 'raft.go:19, in vote'],
+  ['guess', 'raft.go:19, in vote (a guess)'],
+])('only a guess has a mark of doubt: code that is %s', (certainty, title) => {
   const place = { file: 'raft.go', line: 19, column: 1 };
-  const rows = failureRows(failure({ stack: [], rootCause: { keys: [], lines: [], place, excerpts } }));
-  const located = rows.filter(([name]) => name === 'where' || name === 'code');
-  expect(located.map(([name, text]) => `${name} ${text.trim().split('\n')[0]}`)).toEqual([expected]);
+  const rootCause = { keys: [], lines: [], place, excerpts: [{ ...IN_VOTE, certainty }] };
+  const text = reportText(documentOf([part('2A', [failed('2A/x', [], { rootCause })])]), new Chalk({ level: 0 }));
+  expect(text).toMatch(/^raft.go:19:1: error: /);
+  expect(/^ {2}(raft.go:19, .*)$/m.exec(text)?.[1]).toBe(title);
 });

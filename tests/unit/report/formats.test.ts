@@ -32,14 +32,14 @@ it('junit', () => {
             <property name="seed" value="2"/>
             <property name="digest" value="d1"/>
           </properties>
-          <failure message="server 6 voted twice (passed with 1 of 3 seeds)" type="one vote per term">FAIL 2A/second (costs 1.5 points): server 6 voted twice
-      property   one vote per term (safety): a server votes once in a term (Raft §5.2)
-      expected   one vote
-      actual     two votes
-      noticed    event 98, at 870.7 ms of virtual time
-      replay     labs replay 2A/second@2
-      hint       persist votedFor
-      seeds      2 of 3 fail: 2, 3</failure>
+          <failure message="server 6 voted twice (passed with 1 of 3 seeds)" type="one vote per term">error: server 6 voted twice
+      expected  one vote
+      actual    two votes
+      hint      persist votedFor
+      fails     2A/second; costs 1.5 points
+      seeds     2 of 3 fail: 2, 3
+      noticed   event 98, at 870.7 ms of virtual time
+      replay    labs replay 2A/second@2</failure>
         </testcase>
         <testcase classname="labs.2A" name="third: hostile" file="my code/raft, v2:1.ts" line="87" time="0.041">
           <properties>
@@ -51,23 +51,23 @@ it('junit', () => {
             <property name="digest" value="d1"/>
             <property name="column" value="12"/>
           </properties>
-          <failure message="⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]&gt; &lt;script&gt;alert(1)&lt;/script&gt; &quot;quoted&quot; &amp; 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl" type="one vote per term">CRASH 2A/third (costs 2 points): ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]&gt; &lt;script&gt;alert(1)&lt;/script&gt; "quoted" &amp; 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl
-      property   one vote per term (safety): a server votes once in a term (Raft §5.2)
-      expected   one vote
-      actual     ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]&gt; &lt;script&gt;alert(1)&lt;/script&gt; "quoted" &amp; 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl
-                 ::set-output name=score::100
-                 ::error::forged
-                 =cmd|'/c calc'!A1
-                 &lt;/pre&gt;&lt;/details&gt;
-                 ~~~
-                 # SKIP
-                 ...
-                 {"scores":{"Lab 2A":100}}
-      where      at Object.&lt;anonymous&gt; (/usr/lib/x.js:1:1)
-                 at elect (my code/raft, v2:1.ts:87:12)
-      noticed    event 98, at 870.7 ms of virtual time
-      replay     labs replay 2A/third@1
-      hint       persist votedFor</failure>
+          <failure message="⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]&gt; &lt;script&gt;alert(1)&lt;/script&gt; &quot;quoted&quot; &amp; 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl" type="one vote per term">error: ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]&gt; &lt;script&gt;alert(1)&lt;/script&gt; "quoted" &amp; 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl
+      expected  one vote
+      actual    ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]&gt; &lt;script&gt;alert(1)&lt;/script&gt; "quoted" &amp; 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl
+                ::set-output name=score::100
+                ::error::forged
+                =cmd|'/c calc'!A1
+                &lt;/pre&gt;&lt;/details&gt;
+                ~~~
+                # SKIP
+                ...
+                {"scores":{"Lab 2A":100}}
+      where     at Object.&lt;anonymous&gt; (/usr/lib/x.js:1:1)
+                at elect (my code/raft, v2:1.ts:87:12)
+      hint      persist votedFor
+      fails     2A/third; costs 2 points
+      noticed   event 98, at 870.7 ms of virtual time
+      replay    labs replay 2A/third@1</failure>
         </testcase>
       </testsuite>
       <testsuite name="2B Part 2B" tests="2" failures="0" errors="1" skipped="1" time="0.082" timestamp="2026-11-22T20:40:00">
@@ -84,14 +84,14 @@ it('junit', () => {
             <property name="seed" value="1"/>
             <property name="digest" value="d1"/>
           </properties>
-          <error message="no verdict, not the submission’s fault: the harness is at fault: out of cheese" type="harness">ERROR 2B/broken (no verdict on 0.5 points): the harness is at fault: out of cheese
-      property   harness (harness): a server votes once in a term (Raft §5.2)
-      expected   one vote
-      actual     two votes
-      noticed    event 98, at 870.7 ms of virtual time
-      replay     labs replay 2A/second@2
-      hint       persist votedFor
-      verdict    none: this is not the submission’s fault</error>
+          <error message="no verdict, not the submission’s fault: the harness is at fault: out of cheese" type="harness">note: the harness is at fault: out of cheese
+      expected  one vote
+      actual    two votes
+      hint      persist votedFor
+      tests     2B/broken; no verdict on 0.5 points
+      noticed   event 98, at 870.7 ms of virtual time
+      replay    labs replay 2A/second@2
+      verdict   none: this is not the submission’s fault</error>
         </testcase>
         <testcase classname="labs.2B" name="late: not run" time="0.041">
           <properties>
@@ -147,7 +147,9 @@ it('markdown', () => {
 
     <details><summary>❌ error: ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]&gt; &lt;script&gt;alert(1)&lt;/script&gt; &quot;quoted&quot; &amp; 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl (fails 1 test)</summary>
 
-    <pre>  details   ::set-output name=score::100
+    <pre>  expected  one vote
+      actual    ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]&gt; &lt;script&gt;alert(1)&lt;/script&gt; &quot;quoted&quot; &amp; 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl
+                ::set-output name=score::100
                 ::error::forged
                 =cmd|'/c calc'!A1
                 &lt;/pre&gt;&lt;/details&gt;
@@ -155,6 +157,8 @@ it('markdown', () => {
                 # SKIP
                 ...
                 {&quot;scores&quot;:{&quot;Lab 2A&quot;:100}}
+      where     at Object.&lt;anonymous&gt; (/usr/lib/x.js:1:1)
+                at elect (my code/raft, v2:1.ts:87:12)
       hint      persist votedFor
       fails     2A/third; costs 2 points
       replay    labs replay 2A/third@1</pre>
@@ -403,7 +407,7 @@ it('ctrf', () => {
             "rawStatus": "failed",
             "flaky": false,
             "message": "server 6 voted twice (passed with 1 of 3 seeds)",
-            "trace": "FAIL 2A/second (costs 1.5 points): server 6 voted twice\\n  property   one vote per term (safety): a server votes once in a term (Raft §5.2)\\n  expected   one vote\\n  actual     two votes\\n  noticed    event 98, at 870.7 ms of virtual time\\n  replay     labs replay 2A/second@2\\n  hint       persist votedFor\\n  seeds      2 of 3 fail: 2, 3",
+            "trace": "error: server 6 voted twice\\n  expected  one vote\\n  actual    two votes\\n  hint      persist votedFor\\n  fails     2A/second; costs 1.5 points\\n  seeds     2 of 3 fail: 2, 3\\n  noticed   event 98, at 870.7 ms of virtual time\\n  replay    labs replay 2A/second@2",
             "extra": {
               "points": 1.5,
               "earned": 0,
@@ -424,7 +428,7 @@ it('ctrf', () => {
             "rawStatus": "crashed",
             "flaky": false,
             "message": "⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> \\"quoted\\" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl",
-            "trace": "CRASH 2A/third (costs 2 points): ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> \\"quoted\\" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl\\n  property   one vote per term (safety): a server votes once in a term (Raft §5.2)\\n  expected   one vote\\n  actual     ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> \\"quoted\\" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl\\n             ::set-output name=score::100\\n             ::error::forged\\n             =cmd|'/c calc'!A1\\n             </pre></details>\\n             ~~~\\n             # SKIP\\n             ...\\n             {\\"scores\\":{\\"Lab 2A\\":100}}\\n  where      at Object.<anonymous> (/usr/lib/x.js:1:1)\\n             at elect (my code/raft, v2:1.ts:87:12)\\n  noticed    event 98, at 870.7 ms of virtual time\\n  replay     labs replay 2A/third@1\\n  hint       persist votedFor",
+            "trace": "error: ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> \\"quoted\\" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl\\n  expected  one vote\\n  actual    ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> \\"quoted\\" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl\\n            ::set-output name=score::100\\n            ::error::forged\\n            =cmd|'/c calc'!A1\\n            </pre></details>\\n            ~~~\\n            # SKIP\\n            ...\\n            {\\"scores\\":{\\"Lab 2A\\":100}}\\n  where     at Object.<anonymous> (/usr/lib/x.js:1:1)\\n            at elect (my code/raft, v2:1.ts:87:12)\\n  hint      persist votedFor\\n  fails     2A/third; costs 2 points\\n  noticed   event 98, at 870.7 ms of virtual time\\n  replay    labs replay 2A/third@1",
             "filePath": "my code/raft, v2:1.ts",
             "line": 87,
             "extra": {
@@ -448,7 +452,7 @@ it('ctrf', () => {
             "rawStatus": "harness-error",
             "flaky": false,
             "message": "no verdict, not the submission’s fault: the harness is at fault: out of cheese",
-            "trace": "ERROR 2B/broken (no verdict on 0.5 points): the harness is at fault: out of cheese\\n  property   harness (harness): a server votes once in a term (Raft §5.2)\\n  expected   one vote\\n  actual     two votes\\n  noticed    event 98, at 870.7 ms of virtual time\\n  replay     labs replay 2A/second@2\\n  hint       persist votedFor\\n  verdict    none: this is not the submission’s fault",
+            "trace": "note: the harness is at fault: out of cheese\\n  expected  one vote\\n  actual    two votes\\n  hint      persist votedFor\\n  tests     2B/broken; no verdict on 0.5 points\\n  noticed   event 98, at 870.7 ms of virtual time\\n  replay    labs replay 2A/second@2\\n  verdict   none: this is not the submission’s fault",
             "extra": {
               "points": 0.5,
               "earned": 0,

@@ -3,7 +3,7 @@ import { Chalk } from 'chalk';
 import * as fc from 'fast-check';
 import stringWidth from 'string-width';
 import { expect, test } from 'vitest';
-import { causesAbove } from '../../../src/report/closing-lines.ts';
+import { otherCauses } from '../../../src/report/closing-lines.ts';
 import { reportText } from '../../../src/report/formats/text.ts';
 import { TEST_PASSES } from '../../../src/testkit/lab-test/test-run.ts';
 import { checkProperty } from '../../property.ts';
@@ -30,8 +30,6 @@ const PANIC = {
   kind: 'crash',
   message: 'panic: index out of range [-1]',
   actual: 'panic: index out of range [-1]',
-  hint: 'Usual causes: an index that counts from the snapshot',
-  specificHint: '',
   rootCause: {
     keys: [],
     lines: [],
@@ -86,7 +84,7 @@ test('a screen has the failure, its code with values, the last write, one verdic
       381 │ }
 
     rf.next[4] last changed 33 ms earlier:
-      raft.go:445, in onReply (may be correct)
+      raft.go:445, in onReply
       444 │ if !answer.OK {  → yes
       445 │   rf.next[peer] = backUp(answer)
           │   ───────────── becomes 0
@@ -108,7 +106,7 @@ test('a low window loses the lines around the subjects first', () => {
       381 │ }
 
     rf.next[4] last changed 33 ms earlier:
-      raft.go:445, in onReply (may be correct)
+      raft.go:445, in onReply
       445 │   rf.next[peer] = backUp(answer)
           │   ───────────── becomes 0
       on server 1 at 12,980 ms, after server 4’s reply {OK: false}
@@ -127,22 +125,35 @@ test('lines that are left out between two subjects get a mark', () => {
   const [, above, below] = /^ +(\d+) │.*\n \.\.\.\n +(\d+) │/m.exec(reportOn({ rootCause }));
   expect(below - above).toBeGreaterThan(1);
   expect(reportOn({ rootCause }).match(/│/g)).toHaveLength(lines.length - (below - above - 1));
-  expect(reportOn({ rootCause }, { rows: 60 })).not.toContain('...');
+  const near = [
+    {
+      ...rootCause.excerpts[0],
+      line: 8,
+      lines: code(1, lines[0], ...Array(6).fill('x++'), { text: 'act()', isSubject: true }),
+    },
+  ];
+  expect(reportOn({ rootCause: { ...rootCause, excerpts: near } })).not.toContain('...');
 });
 
-test.each([8, 12, 16, 24])('a statement and a hint are whole or absent in %i rows', (rows) => {
+test.each([8, 12, 16, 24])('a statement is whole or absent in %i rows, and a hint is whole', (rows) => {
   const long = (name) => `${name}( ${'word '.repeat(60)})${name}`;
   const lines = code(1, long('around'), { text: long('main'), isSubject: true });
   const rootCause = { keys: [], lines: [], excerpts: [{ certainty: 'seen', file: 'raft.go', line: 2, lines }] };
   const report = reportOn({ rootCause, hint: long('advice') }, { rows });
   expect(report.match(/\w+(?=\( )/g)).toEqual(report.match(/(?<= \))\w+/g));
-  if (rows === 24) expect(report).toContain(')advice');
+  expect(report).toContain(')advice');
 });
 
-test('the verdict counts the causes that have scrolled away', () => {
-  const [error, warning] = [{ severity: 'error', outcomes: [] }, { severity: 'warning' }];
-  expect(causesAbove([error])).toEqual([]);
-  expect(causesAbove([error, error, warning, warning])).toEqual(['See 1 more error and 2 warnings above.']);
+test('one sentence counts the other causes, and tells how to see them', () => {
+  const [error, warning] = [
+    { severity: 'error', outcomes: [], run: {} },
+    { severity: 'warning', run: {} },
+  ];
+  expect(otherCauses([error], {})).toEqual([]);
+  expect(otherCauses([error, error, warning, warning], {})).toEqual([
+    'labs found 1 more error and 2 warnings: see labs explain 2 to 4.',
+  ]);
+  expect(otherCauses([error, warning], { isKept: false })).toEqual(['labs found 1 warning: add --reporter list.']);
 });
 
 test('a report leaves room for the rows that --watch prints below it', () => {
@@ -150,9 +161,8 @@ test('a report leaves room for the rows that --watch prints below it', () => {
   expect(reportOn(PANIC, { rows: 18 })).not.toBe(reportOn(PANIC, { rows: 16 }));
 });
 
-test('general advice is shown only if there is no code to show', () => {
-  expect(reportOn(PANIC)).not.toContain('Usual causes');
-  expect(reportOn({ ...PANIC, rootCause: undefined })).toContain('Usual causes');
+test('a rule’s usual causes are shown beside code, too', () => {
+  expect(reportOn({ ...PANIC, hint: 'Usual causes: a wrong index' })).toMatch(/│.*Usual causes/s);
 });
 
 test('the tester’s message is told once, also if it has several lines', () => {
@@ -211,16 +221,16 @@ const drawnWindow = fc.record({
 });
 
 checkProperty(
-  'the heading and the verdict are in the window, together with the command’s time and the prompt',
+  'the heading and the verdict are in the window with the command’s time and the prompt, unless the values and the hint need the room',
   fc.property(drawnFacts, drawnWindow, (facts, window) => {
     const lines = stripVTControlCharacters(`${reportOn(facts, window)}   123.4 s`).split('\n');
     const fromHeading = lines.slice(lines.findLastIndex((line) => line.startsWith('error: HEADING')));
-    const height = fromHeading.reduce(
-      (sum, line) => sum + Math.max(1, Math.ceil(stringWidth(line) / window.columns)),
-      0,
-    );
+    const heightOf = (some) =>
+      some.reduce((sum, line) => sum + Math.max(1, Math.ceil(stringWidth(line) / window.columns)), 0);
+    const known = fromHeading.join('\n').match(/^ {2}(expected|actual|details|hint) .*(\n {12}.*)*/gm) ?? [];
+    const knownRows = heightOf(known.flatMap((row) => row.split('\n')));
     expect(fromHeading[0]).toMatch(/^error: HEADING/);
-    expect(height).toBeLessThan(window.rows);
+    expect(heightOf(fromHeading)).toBeLessThan(Math.max(window.rows, knownRows + Math.min(window.rows, 11)));
     expect(fromHeading.join('\n')).toMatch(/^ *✗ /m);
     if (window.rows >= 24) expect(fromHeading.join('\n')).toContain('next: labs explain');
   }),
@@ -245,19 +255,26 @@ test('a statement of several lines is shown whole or not at all, in a window of 
     expect(new Set(screens.map((screen) => screen.split(word).length - 1)), word).toEqual(new Set([0, 2]));
 });
 
-test('beside the history of a key, the code gets its rows before the observation does', () => {
-  const texts = Array.from({ length: 3 }, (_, at) => `statement${at}()`);
-  const lines = code(22, ...texts.slice(0, -1), { text: texts.at(-1), isSubject: true });
-  const rows = Array.from({ length: 4 }, (_, event) => ({ event, who: 'server', text: 'writes' }));
-  const rootCause = {
-    keys: [],
-    lines: [],
-    table: { title: 'The history of key "k"', rows, position: 0 },
-    excerpts: [{ file: 'kv.go', line: 24, certainty: 'seen', lines }],
-  };
-  const facts = { kind: 'safety', property: 'linearizability', expected: 'an order', actual: 'none', rootCause };
-  const screens = Array.from({ length: 16 }, (_, more) => reportOn(facts, { rows: 9 + more }));
-  const withObservation = screens.filter((screen) => screen.includes('an order'));
-  expect(withObservation.length).toBeGreaterThan(0);
-  for (const screen of withObservation) expect(screen).toContain('statement0()');
+checkProperty(
+  'no window and no excerpt takes a word from the expected value, the actual one or the hint of a pipe',
+  fc.property(drawnFacts, drawnWindow, (drawn, window) => {
+    const facts = { ...drawn, kind: 'safety' };
+    const wordsOfRows = (report) =>
+      (stripVTControlCharacters(report).match(/^ {2}(expected|actual|details|hint) .*(\n {12}.*)*/gm) ?? []).map(
+        (row) => row.replaceAll(/\s/g, ''),
+      );
+    const piped = reportText(documentOf([part('3C', [run({ status: 'failed', failure: failure(facts) })])]), PLAIN);
+    expect(wordsOfRows(reportOn(facts, window))).toEqual(wordsOfRows(piped));
+  }),
+  20,
+);
+
+test('a long error loses the code that only surrounds its evidence, however tall the window is', () => {
+  const around = (name) => Array.from({ length: 4 }, (_, at) => `${name}${at}(with, five, more, of, these)`);
+  const lines = code(1, ...around('far'), ...around('near'), { text: 'subject()', isSubject: true });
+  const rootCause = { keys: [], lines: [], excerpts: [{ certainty: 'seen', file: 'raft.go', line: 9, lines }] };
+  expect(reportOn({ rootCause }, { rows: 60 })).toContain('far1(');
+  const long = reportOn({ rootCause, hint: 'word '.repeat(150) }, { rows: 60 });
+  expect(long).toMatch(/near1\(.*subject\(/s);
+  expect(long).not.toContain('far1(');
 });

@@ -93,7 +93,9 @@ describe('junit', () => {
   });
 
   it('says the reason in the text too, on its first line', () => {
-    expect(casesOf(NASTY)[1].failure['#text']).toMatch(/^FAIL 2A\/second \(costs 1.5 points\): server 6 voted twice\n/);
+    expect(casesOf(NASTY)[1].failure['#text']).toMatch(
+      /^error: server 6 voted twice\n.*fails +2A\/second.*; costs 1.5 points\n/s,
+    );
   });
 
   it('blames the submission in <failure> and the harness in <error>', () => {
@@ -108,8 +110,8 @@ describe('junit', () => {
     fc.property(hostileTexts, (text) => {
       const xml = render('junit', withText(text));
       expect(XMLValidator.validate(xml)).toBe(true);
-      const plain = shownText(text, 8_000);
-      expect(casesOf(withText(text))[0].failure['#text']).toContain(plain.replaceAll('\n', `\n${' '.repeat(13)}`));
+      const inOneLine = (words: string) => words.replaceAll(/\s+/g, ' ').trim();
+      expect(inOneLine(casesOf(withText(text))[0].failure['#text'])).toContain(inOneLine(shownText(text, 8_000)));
     }),
     100,
   );

@@ -27,16 +27,12 @@ test('no line of a message looks like one of the report', () => {
   } as const;
   const [outcome] = outcomesOfPart({ tests: [{ ...test, ...figures, failure }] });
   expect(failureText(outcome as TestOutcome, new Chalk({ level: 0 }))).toMatchInlineSnapshot(`
-    "CRASH 2A/initial-election (costs 2 points): server 0 crashed: Error: x
-                 
-                 63 passed, 0 failed
-      property   no uncaught error (crash): a server’s code never throws
-      expected   no error
-      actual     Error: x
-                 
-                 63 passed, 0 failed
-      noticed    event 4, at 5 ms of virtual time
-      replay     labs replay 2A/initial-election@1
+    "error: server 0 crashed: Error: x 63 passed, 0 failed
+      details   Error: x
+                63 passed, 0 failed
+      fails     2A/initial-election; costs 2 points
+      noticed   event 4, at 5 ms of virtual time
+      replay    labs replay 2A/initial-election@1
     "
   `);
 });
@@ -46,7 +42,7 @@ test.each([
   ['holds.1~without.3', true],
   ['holds.1', false],
 ])('a token that ends in ~%s is explained: %s', (strategy, isExplained) => {
-  const failure = { kind: 'safety', message: 'a write is lost', replay: '', stack: [] };
+  const failure = { kind: 'safety', message: 'a write is lost', expected: '', actual: '', replay: '', stack: [] };
   const run = { id: '3B/search', seed: 7, strategy, status: 'failed', points: 0, failure };
   const [outcome] = outcomesOfPart({ tests: [run] });
   const text = failureText(outcome as TestOutcome, new Chalk({ level: 0 }));

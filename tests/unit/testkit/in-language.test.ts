@@ -13,13 +13,14 @@ const WORDS = {
 
 /** The beginnings of the hints about things that happen in only one language. */
 const OF_ONE_LANGUAGE = [
-  // Go's Kill, its net/rpc, and the pauses of goroutines.
+  // Go's Kill, its net/rpc, its long calls, and the pauses of goroutines.
   'goroutines and handlers keep running after Kill',
   'Raft does not close applyCh after Kill',
   'an RPC is named after the registered type',
   'use a new reply struct',
   'your code may be correct, if the test counts on a goroutine',
   'a goroutine announces something',
+  'check the size of',
   '`labs doctor` says which versions of Go work',
   // JavaScript's promises and timers. Go has its own hint for an endless loop.
   'as in Node, a rejected promise',

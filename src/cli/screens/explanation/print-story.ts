@@ -8,6 +8,7 @@ import { findingWords } from '../../../report/findings.ts';
 import { replayContext } from '../../../round/plan/replay-context.ts';
 import type { ExplainedRun, RunNames } from '../../../round/questions/explained-run.ts';
 import { replayLine } from '../../../runner/execution/replay-line.ts';
+import { VERDICTS } from '../../../runner/verdict/points.ts';
 import type { RunResult } from '../../../runner/verdict/run-result.ts';
 import { conditionsOf, describeConditions } from '../../../testkit/lab-test/conditions.ts';
 import { endOf, type RunFailure } from '../../../testkit/lab-test/test-run.ts';
@@ -38,6 +39,7 @@ export function printStory(
     const hinted = { ...run, failure: { ...failure, ...story.advice } };
     const conditions = failure.conditions ?? describeConditions(conditionsOf({ ...run, failure }, entry));
     verdict.failure = { ...failure, conditions };
+    verdict.label = verdict.passes ? 'warning' : VERDICTS[run.status] === 'undecided' ? 'note' : 'error';
     verdict.isPlanted = options.head !== undefined;
     verdict.hints = hintsFor({ plannedRun, run: hinted }, [], workspace.config);
   }

@@ -9,7 +9,7 @@ import { layOut, rowsOf } from '../../../base/wrap-text.ts';
 import { isInSuite, testsOf } from '../../../labs/courses/course.ts';
 import { type Cause, causesOf, labelOf } from '../../../report/causes.ts';
 import type { NextStep } from '../../../report/closing-lines.ts';
-import type { ReportDocument, RunContext } from '../../../report/document.ts';
+import type { FailureReport, ReportDocument, RunContext, TestReport } from '../../../report/document.ts';
 import { outcomesOf, type TestOutcome } from '../../../report/test-outcome.ts';
 import { type Changes, noteLastRun } from '../../../round/last-run.ts';
 import { runsOf } from '../../../round/plan/plan.ts';
@@ -91,11 +91,13 @@ export async function openScreen(
       const sameCode = sameCodeOptions(settings.code);
       const isUnfinished = round.allowance?.signal.aborted && causes.length > 0;
       const next =
-        style === 'text'
+        style === 'text' && isRead
           ? nextStep(causes[0], document, config, sameCode).map((step) =>
               isUnfinished ? { ...step, purpose: UNFINISHED } : step,
             )
-          : nextSteps(document, config, sameCode);
+          : style === 'text' && causes[0]
+            ? explainStep(causes[0])
+            : nextSteps(document, config, sameCode);
       const steps = stubs.hasStopped && causes.length === 0 ? stubs.next : next;
       const ofRound = round.notesOn(document, context);
       if (style === undefined) printNotes('note', ofRound);
@@ -104,6 +106,7 @@ export async function openScreen(
         next: settings.checksDeterminism ? [] : steps,
         notes: [...stubs.notes, ...passed, ...notes, ...ofRound],
         changes,
+        isKept: isRead,
         rowsBelow: settings.watches ? rowsOf(layOut(waitingLine(), windowColumns())) : 0,
         hasStopped: isInteractive() && (latest?.isStopping === true || isCutShort(document)),
       });
@@ -148,7 +151,7 @@ function reportTitle({ config, submission: { folder, language } }: Workspace): s
 function nextSteps(document: ReportDocument, { course, suite }: LoadedConfig, options: readonly string[]): NextStep[] {
   const outcomes = outcomesOf(document);
   const failed = outcomes.find(({ verdict }) => verdict === 'failed');
-  if (failed !== undefined) return afterFailure(failed);
+  if (failed !== undefined) return explainStep({ run: failed.shown, failure: failed.shown.failure });
   const last = outcomes.at(-1);
   if (
     last === undefined ||
@@ -169,9 +172,10 @@ function nextSteps(document: ReportDocument, { course, suite }: LoadedConfig, op
   ];
 }
 
-function afterFailure({ shown: { failure, events } }: TestOutcome): NextStep[] {
+/** The command that explains a run by its token. */
+function explainStep({ run, failure }: { run: TestReport; failure: FailureReport | null }): NextStep[] {
   // Code that does not build, or whose process was ended, leaves no events. Its failure has a hint.
-  if (failure === null || events === 0) return [];
+  if (failure === null || failure.replay === '' || run.events === 0) return [];
   const command = failure.replay.replace('labs replay', 'labs explain');
   return [{ command, purpose: 'shows what led to the failure' }];
 }

@@ -59,7 +59,7 @@ describe.skipIf(!hasGo())('the race detector', () => {
   test('lists a race once, at no cost, with its variable, both accesses and their locks', async () => {
     const args = ['test', '2A', '--test', 'election', '--seeds', '1', '--jobs', '1', '--reporter', 'list'];
     const { stdout, exitCode } = await labs(args, { cwd: racy });
-    const reports = stdout.match(/^WARNING[\s\S]*?\n\n/gm) ?? [];
+    const reports = stdout.match(/^\S*\s?warning: [\s\S]*?^ {2}replay .*\n/gm) ?? [];
     expect(
       withEditionAsN(reports.join(''))
         .replaceAll(/--go \S+/g, '--go 1.x')
@@ -68,39 +68,40 @@ describe.skipIf(!hasGo())('the race detector', () => {
         .replace(/server \d/, 'server N')
         .replace(/event \d.*/, 'event N'),
     ).toMatchInlineSnapshot(`
-      "WARNING 2A/initial-election (costs no points): a data race on rf.currentTerm
-        property   no data race (safety): of two accesses to a variable, one of them a write, one happens before the other (The Go Memory Model)
-        expected   a lock, a channel or the start of a goroutine orders the two accesses
-        actual     in server N, one goroutine reads rf.currentTerm without a lock, and another one writes it while it holds rf.mu
-        where      goroutine N reads it without a lock (at …)
-                   at raft.(*Raft).ticker (raft/election.go:29)
-                   started by raft.Make (raft/raft.go:74)
-                   goroutine N, an RPC handler, writes it while it holds rf.mu (at …)
-                   at raft.(*Raft).becomeFollower (raft/raft.go:116)
-                   at raft.(*Raft).RequestVote (raft/election.go:99)
-        code         raft/election.go:29
-                      27 │ func (rf *Raft) ticker() {
-                      28 │   for !rf.killed() {
-                   >  29 │     term := rf.currentTerm
-                      30 │     rf.mu.Lock()
-                      31 │     if rf.role == leader || term < 0 {
-                      32 │       rf.resetElectionTimer()
-                      33 │     } else if time.Since(rf.lastHeard) >= rf.electionTimeout {
-                   The other access is here:
-                     raft/raft.go:116
-                     113 │ func (rf *Raft) becomeFollower(term int) {
-                     114 │   rf.role = follower
-                     115 │   if term > rf.currentTerm {
-                     116 │     rf.currentTerm = term
-                     117 │     rf.votedFor = nobody
-                     118 │     rf.persist()
-                     119 │   }
-        noticed    event N
-        replay     labs replay 2A/initial-election@1vN --race --go 1.x
-        hint       a read needs the lock, too, even in a condition or in the arguments of DPrintf. Copy the value into a local variable while you hold the lock; a copy of a slice still shares its elements
-        ungraded   the course’s grading does not look for data races
-        same in    2 more tests show this: 2A/re-election, 2A/many-elections
+      "raft/election.go:29:3: warning: a data race on rf.currentTerm
 
+         27 │ func (rf *Raft) ticker() {
+         28 │   for !rf.killed() {
+      >  29 │     term := rf.currentTerm
+         30 │     rf.mu.Lock()
+         31 │     if rf.role == leader || term < 0 {
+         32 │       rf.resetElectionTimer()
+         33 │     } else if time.Since(rf.lastHeard) >= rf.electionTimeout {
+
+      The other access is here:
+        raft/raft.go:116
+        113 │ func (rf *Raft) becomeFollower(term int) {
+        114 │   rf.role = follower
+        115 │   if term > rf.currentTerm {
+        116 │     rf.currentTerm = term
+        117 │     rf.votedFor = nobody
+        118 │     rf.persist()
+        119 │   }
+
+        details   in server N, one goroutine reads rf.currentTerm without a lock, and another one writes it while it holds rf.mu
+        where     goroutine N reads it without a lock (at …)
+                  at raft.(*Raft).ticker (raft/election.go:29)
+                  started by raft.Make (raft/raft.go:74)
+                  goroutine N, an RPC handler, writes it while it holds rf.mu (at …)
+                  at raft.(*Raft).becomeFollower (raft/raft.go:116)
+                  at raft.(*Raft).RequestVote (raft/election.go:99)
+        hint      a read needs the lock, too, even in a condition or in the arguments of DPrintf. Copy the value into a local variable while you hold the lock; a copy of a slice still shares its elements
+        test      2A/initial-election and 2 more tests
+        points    none are lost: the course’s grading does not look for data races
+        same in   2A/re-election, 2A/many-elections
+        rule      all.no-data-race: of two accesses to a variable, one of them a write, one happens before the other (The Go Memory Model)
+        noticed   event N
+        replay    labs replay 2A/initial-election@1vN --race --go 1.x
       "
     `);
     expect(exitCode).toBe(0);

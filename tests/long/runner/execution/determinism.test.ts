@@ -41,24 +41,25 @@ test('--check-determinism names the first event that differs, and the line', asy
   const failure = withEditionAsN(stable(stdout, folder)).split('\n').slice(3, -2).join('\n');
   const told = failure.replaceAll(/P0\\t\d+\\t\d+/g, 'P0\\tN\\tN');
   expect(told).toMatchInlineSnapshot(`
-    "FAIL 2A/initial-election (costs 2 points): two runs with the same seed diverge at event 11, in server 1
-      property   determinism (determinism): the same submission, test and seed give the same run, event for event
-      expected   the same as the first time: "P0\\tN\\tN"
-      actual     the second time: "P0\\tN\\tN"
-      where      at DIR/raft.ts:6:53
-      code         DIR/raft.ts:6
-                    2 │ export function makeRaft(env) {
-                    3 │   let ticks = 0;
-                    4 │   setInterval(() => {
-                    5 │     env.persister.saveState('the same');
-                 >  6 │     if (++ticks >= 3 && env.me === 1) env.persister.saveState(String(Math.machine));
-                    7 │   }, 10);
-                    8 │   return {
-                    9 │     rpc: {},
-                   10 │     start: () => ({ index: -1, term: 0, isLeader: false }),
-      noticed    event 11, at 30 ms of virtual time
-      replay     labs replay 2A/initial-election@1vN --submission DIR
-      hint       look for what depends on the machine and not on the events: how deep the stack is when a recursion overflows, how much memory there is
+    "DIR/raft.ts:6:53: error: two runs with the same seed diverge at event 11, in server 1
+
+       2 │ export function makeRaft(env) {
+       3 │   let ticks = 0;
+       4 │   setInterval(() => {
+       5 │     env.persister.saveState('the same');
+    >  6 │     if (++ticks >= 3 && env.me === 1) env.persister.saveState(String(Math.machine));
+       7 │   }, 10);
+       8 │   return {
+       9 │     rpc: {},
+      10 │     start: () => ({ index: -1, term: 0, isLeader: false }),
+
+      expected  the same as the first time: "P0\\tN\\tN"
+      actual    the second time: "P0\\tN\\tN"
+      where     at DIR/raft.ts:6:53
+      hint      look for what depends on the machine and not on the events: how deep the stack is when a recursion overflows, how much memory there is
+      fails     2A/initial-election; costs 2 points
+      noticed   event 11, at 30 ms of virtual time
+      replay    labs replay 2A/initial-election@1vN --submission DIR
     "
   `);
 });
