@@ -12,27 +12,50 @@ export interface Failing {
 }
 
 /**
- * Groups failures by their rule, their kind of observation and their place, and keeps the order. A message never counts, because
- * it has the indices and times of one run. Only some runs are examined for a place, so a failure without one joins those
+ * Groups failures by their rule, their kind of observation and their place, and keeps the order. A message never tells two apart,
+ * because it has the indices and times of one run. Only some runs are examined for a place, so a failure without one joins those
  * that look like it, unless these have several places.
  */
 export function groupByError<Each extends Failing>(all: readonly Each[]): [Each, ...Each[]][] {
-  const looksOf = (each: Failing) => JSON.stringify([kindOf(each), crashLineOf(each)]);
+  const kinds = kindsAmong(all);
+  const looksOf = (each: Failing) => JSON.stringify([kinds.get(kindOf(each)), crashLineOf(each)]);
   const places = new Map(
     [...groupBy(all, looksOf)].map(([looks, alike]) => [looks, new Set(alike.flatMap((each) => placeOf(each) ?? []))]),
   );
   return groupsOf(all, (each) => {
     const [only, other] = places.get(looksOf(each)) ?? [];
     const place = placeOf(each) ?? (other === undefined ? only : undefined);
-    return JSON.stringify([kindOf(each), place ?? crashLineOf(each)]);
+    return JSON.stringify([kinds.get(kindOf(each)), place ?? crashLineOf(each)]);
   });
 }
 
 /** Tells whether a warning says no more than an error does. */
 export function repeatsError(warning: Failing, error: Failing): boolean {
   const { key: _, ...failure } = warning.failure;
-  const isAlike = kindOf({ ...warning, failure }) === kindOf(error) && crashLineOf(warning) === crashLineOf(error);
-  return isAlike && [undefined, placeOf(error)].includes(placeOf(warning));
+  const isAlike = kindOf({ ...warning, failure }) === kindOf(error) || titleOf(warning) === titleOf(error);
+  return (
+    isAlike && crashLineOf(warning) === crashLineOf(error) && [undefined, placeOf(error)].includes(placeOf(warning))
+  );
+}
+
+/**
+ * Each kind, and the one that stands for it. A reader cannot tell kinds apart that share a title, so these count as one. Two checks
+ * may see the same append twice, and the race on a variable may show at other lines on another server.
+ */
+function kindsAmong(all: readonly Failing[]): Map<string, string> {
+  const kinds = new Map(all.map(kindOf).map((kind) => [kind, kind]));
+  for (const alike of groupsOf(all, titleOf)) {
+    const joined = new Set(alike.map((each) => kinds.get(kindOf(each))));
+    if (joined.size === 1) continue;
+    for (const [kind, standIn] of kinds) if (joined.has(standIn)) kinds.set(kind, kindOf(alike[0]));
+  }
+  return kinds;
+}
+
+/** The rule and the message. Without an observation, one message may stand for different things, so then it is the failure itself. */
+function titleOf({ failure }: Failing): string | FailureReport {
+  const { rule, observed, message } = failure;
+  return observed !== undefined || isRace(failure) ? JSON.stringify([rule, message]) : failure;
 }
 
 /** The rule, and the kind of observation. */

@@ -23,7 +23,11 @@ function failed(id, keys, facts = {}, { suite = 'course', courseStatus = 'failed
 }
 
 function race(key, ...keys) {
-  return { ...failure({ property: NO_DATA_RACE, rootCause: { keys, lines: lineOf(keys) } }), reason: 'data race', key };
+  return {
+    ...failure({ property: NO_DATA_RACE, message: `a data race ${keys[0]}`, rootCause: { keys, lines: lineOf(keys) } }),
+    reason: 'data race',
+    key,
+  };
 }
 
 function testsOf(...parts) {
@@ -37,7 +41,7 @@ const GUESSES = { rootCause: { keys: [], lines: [1, 2].map((line) => ({ ...at(li
 test.each([
   ['one rule and observation', [seen('r', 'o'), seen('r', 'o', { stack: ['at f (raft.go:1)'] })], '01'],
   ['two rules', [seen('r', 'o'), seen('s', 'o')], '0 1'],
-  ['two observations', [seen('r', 'o'), seen('r', 'p')], '0 1'],
+  ['two observations', [seen('r', 'o'), seen('r', 'p', { message: 'another title' })], '0 1'],
   ['no observations', [seen('r'), seen('r', undefined, { cause: 'deadlock' }), seen('r')], '02 1'],
   ['only their guesses in common', [seen('r', 'o', GUESSES), seen('s', 'p', GUESSES)], '0 1'],
   ['one proved place', [placed(1), seen('r', 'o'), placed(1)], '012'],

@@ -92,9 +92,19 @@ test('a report of an earlier release, which has no excerpts, still quotes its pr
   expect(causeText(cause, { paint: PLAIN })).toContain('> 7 │ x++');
 });
 
-test('warnings with the same words and the same stacks are one', () => {
-  const findings = [1, 1, 2].map((line, number) => ({
-    ...failure({ property: 'no data race', stack: [`goroutine ${number} writes it`, `at f (raft.go:${line})`] }),
+test('races with the same title or the same line are one warning', () => {
+  const races = [
+    ['x', 1],
+    ['x', 2],
+    ['y', 3],
+    ['z', 3],
+  ] as const;
+  const findings = races.map(([name, line], number) => ({
+    ...failure({
+      property: 'no data race',
+      message: `a data race on ${name}`,
+      stack: [`goroutine ${number} writes it`, `at f (raft.go:${line})`],
+    }),
     reason: 'data race' as const,
     key: `race ${number}`,
   }));

@@ -1,12 +1,20 @@
 import { expect, test } from 'vitest';
 import { groupByError } from '../../../src/report/same-error.ts';
+import { NO_DATA_RACE } from '../../../src/testkit/lab-test/data-races.ts';
 
 const at = (line: number) => ({ rootCause: { keys: [], lines: [], place: { file: 'raft.go', line, column: 1 } } });
-const seen = { kind: 'safety', rule: 'raft.agreement', observed: 'entries-differ', stack: [] };
+const seen = { kind: 'safety', rule: 'raft.agreement', observed: 'entries-differ', message: 'index 2', stack: [] };
 const crash = (...lines: number[]) => ({
   kind: 'crash',
   rule: 'no-uncaught-error',
   stack: lines.map((line) => `at step (raft.go:${line})`),
+});
+const race = (message: string, line: number, keys?: string[]) => ({
+  kind: 'safety',
+  property: NO_DATA_RACE,
+  message,
+  stack: [`at step (raft.go:${line})`],
+  ...(keys && { rootCause: { keys, lines: [] } }),
 });
 
 test.each([
@@ -19,7 +27,26 @@ test.each([
     [[0, 1]],
   ],
   ['another rule', [seen, { ...seen, rule: 'raft.log-matching' }], [[0], [1]]],
-  ['another observation', [seen, { ...seen, observed: 'gap' }], [[0], [1]]],
+  ['another observation', [seen, { ...seen, observed: 'gap', message: 'a gap' }], [[0], [1]]],
+  [
+    'two observations that share a title',
+    [{ ...seen, observed: 'gap', message: 'a gap' }, seen, { ...seen, observed: 'gap' }],
+    [[0, 1, 2]],
+  ],
+  [
+    'one title at two places',
+    [
+      { ...seen, ...at(7) },
+      { ...seen, observed: 'gap', ...at(8) },
+    ],
+    [[0], [1]],
+  ],
+  ['races on one variable', [race('on rf.state', 7), race('on rf.state', 8), race('on rf.log', 9)], [[0, 1], [2]]],
+  [
+    'races of which one is examined',
+    [race('on tasks[0]', 7, ['tasks']), race('on tasks[0]', 7), race('on tasks[1]', 7)],
+    [[0, 1, 2]],
+  ],
   ['one known place', [seen, { ...seen, ...at(7) }], [[0, 1]]],
   ['two known places', [seen, { ...seen, ...at(7) }, { ...seen, ...at(8) }, { ...seen, ...at(7) }], [[0], [1, 3], [2]]],
   [

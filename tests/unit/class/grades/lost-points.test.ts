@@ -42,7 +42,7 @@ test.each([
 
 test.each([
   [{ observed: 'two-leaders', message: 'in another term' }, 1],
-  [{ observed: 'no-leader' }, 2],
+  [{ observed: 'no-leader', message: 'no leader was elected' }, 2],
   [{ kind: 'crash' }, 2],
   [{ rule: 'raft.agreement' }, 2],
   [{ rootCause: { keys: [], lines: [], place: { file: 'raft.ts', line: 7, column: 1 } } }, 1],
