@@ -22,10 +22,7 @@ type NamedWrite = Write & Pick<ChangeRow, 'variable'>;
  * @returns also the segments with which all variables begin. The rows leave these out.
  */
 export function changeRows(name: string, run: RecordedRun, code: CodeOfRun): { rows: ChangeRow[]; shared: Path } {
-  const named = writesTo(new VariableName(name), run, code);
-  // The table of a hang prints the field of `shards[0-4].state` as `state[0-4]`.
-  const [, field, indices] = (named.length === 0 && /^(\w+)(\[[\d,-]+\])$/.exec(name)) || [];
-  const all = withoutAliases(field ? writesTo(new VariableName(`${indices}.${field}`), run, code) : named);
+  const all = withoutAliases(writesCalled(name, run, code));
   const isOfService = ({ site }: Write) => code.statementAt(site) !== undefined && !isOfRaft(code.statementAt(site));
   const shapes = [...groupBy(all, ({ variable }) => shapeOf(variable)).values()];
   const depth = Math.min(...shapes.map(([first]) => first!.variable.length));
@@ -55,6 +52,24 @@ export function changeRows(name: string, run: RecordedRun, code: CodeOfRun): { r
     };
   });
   return { rows, shared };
+}
+
+/** A name means itself, or else what it may be short for. */
+function writesCalled(name: string, run: RecordedRun, code: CodeOfRun): NamedWrite[] {
+  const named = writesTo(new VariableName(name), run, code);
+  if (named.length > 0) return named;
+  // The table of a hang prints the field of `shards[0-4].state` as `state[0-4]`.
+  const [, field, indices] = /^(\w+)(\[[\d,-]+\])$/.exec(name) ?? [];
+  if (field) return writesTo(new VariableName(`${indices}.${field}`), run, code);
+  const embedded = name.includes('.') ? structsIn(code.code.sources) : [];
+  return embedded.length > 0 ? writesTo(new VariableName(name, embedded), run, code) : [];
+}
+
+/** The names of Go's structs. One that is embedded in another is a field with that name. */
+function structsIn(sources: Readonly<Record<string, string>>): string[] {
+  return Object.entries(sources).flatMap(([file, text]) =>
+    file.endsWith('.go') ? (text.match(/\b\w+(?=(?:\[[^\]\n]{0,200}\])? +struct\b)/g) ?? []) : [],
+  );
 }
 
 function writesTo(name: VariableName, { record }: RecordedRun, { variables }: CodeOfRun): NamedWrite[] {
@@ -92,8 +107,11 @@ function sharedStart(writes: readonly NamedWrite[]): Path {
 /** A name as a screen prints it: the end of a path, perhaps with a shortened key (`["ab…3"]`) or with ranges (`[4,6-9]`). */
 export class VariableName {
   readonly #segments: ((segment: string) => boolean)[];
+  readonly #embedded: ReadonlySet<string>;
 
-  constructor(name: string) {
+  /** @param embedded the fields that the name may leave out, as Go does with an embedded struct. */
+  constructor(name: string, embedded: readonly string[] = []) {
+    this.#embedded = new Set(embedded.map((field) => `.${field}`));
     this.#segments = parsePath(name.replace(/^this\./, '')).map((wanted) => remembered(testFor(plain(wanted))));
   }
 
@@ -117,8 +135,12 @@ export class VariableName {
   }
 
   #endsAt(path: Path, length: number): boolean {
-    const start = length - this.#segments.length;
-    return start >= 0 && start < length && this.#segments.every((fits, at) => fits(path[start + at]!));
+    let left = this.#segments.length;
+    for (let at = length - 1; at >= 0 && left > 0; at--) {
+      if (this.#segments[left - 1]!(path[at]!)) left--;
+      else if (at === length - 1 || !this.#embedded.has(path[at]!)) return false;
+    }
+    return left === 0 && this.#segments.length > 0;
   }
 }
 

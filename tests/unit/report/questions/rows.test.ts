@@ -136,3 +136,16 @@ test('a field of some shards is found by the name that a table gives it', () => 
   const { run, code } = runOf([{ writes: [shard(1), shard(3)] }]);
   expect(changeRows('num[0-2]', run, code).rows.map(({ variable }) => variable.join(''))).toEqual(['.state[1].num']);
 });
+
+test.each([
+  ['last.Term', ['last.Header.Term']],
+  ['last.Header.Term', ['last.Header.Term']],
+  ['last.Index', ['last.Index']],
+  ['last.Round', []],
+])('in Go, --var %s finds %j', (name, paths) => {
+  const struct = (fields) => ({ kind: 'struct', keys: Object.keys(fields), items: Object.values(fields) });
+  const last = struct({ Header: struct({ Term: '1', Index: '2' }), Index: '3', vote: struct({ Round: '4' }) });
+  const { run } = runOf([{ changes: [[['.last'], last, 0]] }]);
+  const code = new CodeOfRun({ ...CODE, sources: { 'kv.go': 'type Header struct{ Term, Index int }' } }, run.record);
+  expect(changeRows(name, run, code).rows.map(({ variable }) => variable.join('').slice(1))).toEqual(paths);
+});
