@@ -1,31 +1,21 @@
 import type { KeyEvent } from '../../../../failures/obligations/key-event.ts';
-import { asConsequence, mistake, seen } from '../../../../failures/obligations/key-event.ts';
+import { asConsequence } from '../../../../failures/obligations/key-event.ts';
 import { type Facts, firstOf, type Obligation } from '../../../../failures/obligations/obligation.ts';
 import type { Question } from '../../../../failures/obligations/question.ts';
 import type { RuleName } from '../../../../failures/obligations/rules.ts';
-import { asValue, variableAt } from '../../../../failures/own-code/variable.ts';
-import { groupOf, raftCalls, raftGroups } from '../../../../failures/record/raft-calls.ts';
-import { isSameField } from '../../../../failures/slice/sources.ts';
-import {
-  hasSnapshots,
-  numberAt,
-  raftVariables,
-  snapshotTakenIn,
-  withVariables,
-} from '../../../../failures/trail/raft-variables.ts';
-import { showPath } from '../../../../harness/nodes/variables/value.ts';
-import type { Action } from '../../../lab-test/actions/action.ts';
-import { isSeenLeader, type RecordedRun } from '../../../lab-test/observed-run/recorded-run.ts';
+import { groupOf, raftGroups } from '../../../../failures/record/raft-calls.ts';
+import type { RecordedRun } from '../../../lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../lab-test/observed-run/run-record.ts';
 import { durability } from '../../contract.ts';
 import { sliceOf } from './causal-past.ts';
-import { type Damage, damageBy, goesOn } from './damage.ts';
+import { type Damage, goesOn } from './damage.ts';
+import { droppedEntries } from './dropped-entries.ts';
 import { misplacedEntries } from './entry-indices.ts';
 import { wrongAppends } from './log-matching.ts';
 import { wrongRestores } from './restarts.ts';
+import { wrongSnapshotTerms } from './snapshot-terms.ts';
 import { wrongSnapshots } from './snapshots.ts';
 import { OF_ELECTIONS } from './step-rules.ts';
-import { modelOf } from './suspicions.ts';
 
 /** The rules that a server seems to break when it acts on damaged state. */
 const SYMPTOMS: Record<Damage['of'], readonly RuleName[]> = {
@@ -121,110 +111,4 @@ function isBystander(run: RecordedRun, step: RecordedStep | undefined, shown: re
     return [own?.node, message?.from, message?.to];
   });
   return step !== undefined && shown.length > 0 && !involved.includes(step.node) && goesOn(run, step);
-}
-
-/** The steps that take the last entry out of a server's log, although no leader has asked for it and no snapshot covers it. */
-function* droppedEntries(run: RecordedRun): Generator<Damage> {
-  const { log, snapshotIndex } = raftVariables(run);
-  const isTrimmed = hasSnapshots(run);
-  if (log === undefined || (snapshotIndex === undefined && isTrimmed)) return;
-  const ends = new Map<number, { last: number; end: string | undefined }>();
-  let head: number | undefined;
-  for (const [step, variables] of withVariables(run)) {
-    const list = variableAt(variables, log);
-    if (list?.parts === undefined || (list.writer.event !== step.event && step.told !== 'boot')) continue;
-    head ??= list.parts.size;
-    const before = ends.get(step.node);
-    const last = (numberAt(variables, snapshotIndex) || 0) + list.parts.size - head;
-    const entry = list.parts.get(`[${list.parts.size - 1}]`);
-    const end = entry && JSON.stringify(asValue(entry));
-    ends.set(step.node, { last, end });
-    // An RPC may have truncated the log in the same step.
-    if (step.told === 'rpc' || step.told === 'boot' || before === undefined) continue;
-    if (!(last < before.last && end !== before.end)) continue;
-    const index = snapshotTakenIn(run, step)?.index;
-    const dropped = { last: before.last, log: showPath(log.slice(1)) };
-    const { site } = list.writer;
-    if (index !== undefined && index < before.last)
-      yield damageBy({
-        ...mistake(
-          run,
-          step.event,
-          { kind: 'drops-entries-for-snapshot', index, ...dropped },
-          'raft.state-machine-safety/trim-at-index',
-        ),
-        site,
-      });
-    else if (!isTrimmed && surelyLeads(run, step))
-      yield damageBy({
-        ...mistake(
-          run,
-          step.event,
-          { kind: 'drops-entries-as-leader', ...dropped },
-          'raft.leader-completeness/leader-append-only',
-        ),
-        site,
-      });
-  }
-}
-
-/** A server that is busy does not answer `GetState`, so its last answer may be from before an RPC that has deposed it. */
-function surelyLeads(run: RecordedRun, { node, event }: RecordedStep): boolean {
-  const { role } = run.statusAt(node, event);
-  return (
-    isSeenLeader(role) &&
-    !raftCalls(run).some(
-      (call) => call.to === node && call.term > role.term && call.arrived !== undefined && call.arrived <= event,
-    )
-  );
-}
-
-/** The steps that keep another term for a snapshot than that of its last entry, if their server sends it or rejects the true one. */
-function* wrongSnapshotTerms(run: RecordedRun): Generator<Damage> {
-  const { snapshotIndex, snapshotTerm, log = [] } = raftVariables(run);
-  const { entryTerm } = raftCalls(run).findLast(({ entries }) => entries.length > 0)?.names ?? {};
-  for (const [{ node, event, told }, variables] of snapshotIndex === undefined ? [] : withVariables(run)) {
-    const written = variableAt(variables, snapshotIndex ?? [])?.writer;
-    if (written?.event !== event || told === 'boot') continue;
-    const head = [...(variableAt(variables, [...log, '[0]'])?.parts?.keys() ?? [])].find((name) =>
-      isSameField(name, `.${entryTerm}`),
-    );
-    const path = [snapshotTerm, head && [...log, '[0]', head]].find((each) => each && variableAt(variables, each));
-    const model = modelOf(run, node);
-    if (!path || model === undefined) continue;
-    const index = numberAt(variables, snapshotIndex);
-    const kept = numberAt(variables, path);
-    const term = model.termAt(model.committed.term, index);
-    if (!(index > 0 && Math.abs(term - kept) > 0) || index > model.committed.index) continue;
-    // If indices are reused, the last leader may have another entry there, which did not exist yet.
-    if (term > run.knownRoleAt(node, event).term) continue;
-    const call = raftCalls(run).find(
-      ({ kind, from, to, sent, arrived = 0, isAccepted, replyTerm, ...call }) =>
-        call.index === index &&
-        (from === node
-          ? sent >= event && call.logTerm === kept
-          : to === node && arrived > event && kind === 'append' && isAccepted === false && replyTerm === call.term),
-    );
-    // A follower is right to believe an InstallSnapshot.
-    const isTold = raftCalls(run).some(
-      (each) => each.arrived === event && each.kind === 'snapshot' && each.logTerm === kept,
-    );
-    if (call === undefined || isTold) continue;
-    const { writer = written } = variableAt(variables, path) ?? {};
-    const what: Action = { kind: 'keeps-wrong-snapshot-term', index, variable: showPath(path.slice(1)), kept, term };
-    const isSender = call.from === node;
-    const at = isSender ? call.sent : (call.arrived ?? event);
-    const use = seen(run, at, {
-      kind: 'uses-snapshot-term',
-      isSender,
-      rpc: call.name,
-      field: call.names.logTerm,
-      term: call.logTerm,
-      index,
-    });
-    const { site } = writer.event === event ? writer : written;
-    yield damageBy({ ...mistake(run, event, what, 'raft.follows-paper/snapshot-term'), site }, [
-      { ...use, role: 'consequence' },
-    ]);
-  }
 }
