@@ -2,28 +2,26 @@ import { STATE_TOPIC } from '../../sdk/programs/lab-node.ts';
 import { type Json, oncePerRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { shorten, shortenBoth } from './shorten.ts';
-
-/** A part of a state with another value. Undefined stands for no such part. */
-export interface StateDifference {
-  path: string;
-  before: Json | undefined;
-  after: Json | undefined;
-}
+import { differencesOf, idFieldsIn, type StateDifference } from './state-differences.ts';
 
 const DIFFERENCES_TOLD = 3;
 const VALUE_CHARS = 48;
 /** Of a longer string that grows, only the new end is told. */
 const KEPT_CHARS = 12;
+/** So many of the last states show which field names the items of a list. */
+const STATES_SAMPLED = 50;
 
 /** The changes of the states that nodes show to invariants. After a restart, a state is compared with the last one before it. */
 export const stateChangesOf = oncePerRun((run): ReadonlyMap<RecordedStep, readonly StateDifference[]> => {
   const latest = new Map<number, Json>();
   const changes = new Map<RecordedStep, StateDifference[]>();
-  for (const step of run.record.steps) {
+  const all = run.record.steps.flatMap((step) => {
     const shown = step.observes?.findLast(({ topic }) => topic === STATE_TOPIC);
-    if (shown === undefined) continue;
-    const state = run.value(shown.value);
-    const differences = differencesOf(latest.get(step.node), state, '');
+    return shown ? { step, state: run.value(shown.value) } : [];
+  });
+  const idFields = idFieldsIn(all.slice(-STATES_SAMPLED).map(({ state }) => state));
+  for (const { step, state } of all) {
+    const differences = differencesOf(latest.get(step.node), state, idFields);
     if (differences.length > 0) changes.set(step, differences);
     latest.set(step.node, state);
   }
@@ -44,22 +42,4 @@ export function describeStateChange(differences: readonly StateDifference[]): st
   });
   const more = differences.length - told.length;
   return [...told, ...(more > 0 ? [`${more} more`] : [])].join(', ');
-}
-
-function differencesOf(before: Json | undefined, after: Json | undefined, path: string): StateDifference[] {
-  const [oldText = '', newText = ''] = [before, after].map((each) => JSON.stringify(each));
-  if (oldText === newText) return [];
-  const isList = Array.isArray(before);
-  // A short list reads best as a whole.
-  const isShortList = isList && Math.max(oldText.length, newText.length) <= VALUE_CHARS;
-  if (!hasParts(before) || !hasParts(after) || isList !== Array.isArray(after) || isShortList)
-    return [{ path, before, after }];
-  const [old, now] = [new Map(Object.entries(before)), new Map(Object.entries(after))];
-  return [...new Set([...old.keys(), ...now.keys()])].flatMap((key) =>
-    differencesOf(old.get(key), now.get(key), isList ? `${path}[${key}]` : `${path}.${key}`),
-  );
-}
-
-function hasParts(value: Json | undefined): value is Extract<Json, object> {
-  return typeof value === 'object' && value !== null;
 }

@@ -6,14 +6,15 @@ import { keyEventOf } from '../obligations/key-event.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { nameOf, showCall } from '../record/describe-step.ts';
 import type { Row } from '../record/row.ts';
-import { describeStateChange, type StateDifference, stateChangesOf } from '../record/shown-states.ts';
+import { describeStateChange, stateChangesOf } from '../record/shown-states.ts';
+import { itemOf, type StateDifference } from '../record/state-differences.ts';
 import { leavesOf, type Story } from './story.ts';
 
 const CHANGES_MAX = 6;
-const QUOTED_MAX = 3;
 
 /**
- * The latest changes of the nodes' states before a check has failed.
+ * The changes of the nodes' states before a check has failed. An invariant has held until its last step. So if that step changes
+ * items of a list, such as a slot, the story is that of these items.
  *
  * @param checked the `mistake` is the step after which an invariant fails. Any other step has given a test its latest result.
  */
@@ -21,11 +22,22 @@ export function stateStory(run: RecordedRun, code: ParsedCode | undefined, check
   const step = run.step(checked.event);
   if (step === undefined) return undefined;
   const isOfInvariant = checked.role === 'mistake';
-  const told = latestChanges(run, (each) => each === step || (each.event < step.event && !isFirstBoot(each)));
+  const isPast = (each: RecordedStep) => each === step || (each.event < step.event && !isFirstBoot(each));
+  const items = isOfInvariant ? itemsWithHistory(run, step) : [];
+  const differencesIn = (each: RecordedStep) =>
+    (stateChangesOf(run).get(each) ?? []).filter((one) => items.length === 0 || items.includes(itemOf(one) ?? ''));
+  const told = latestChanges(run, (each) => isPast(each) && differencesIn(each).length > 0);
   const ending = isOfInvariant ? 'and the invariant fails' : 'and then the test fails';
   const changes = told
     .slice(0, CHANGES_MAX)
-    .map((each) => stateChangeRow(run, code, each, each === step ? `, ${ending}` : ''));
+    .map((each) =>
+      stateChangeRow(
+        run,
+        code,
+        each,
+        each === step ? { outcome: `, ${ending}` } : { differences: differencesIn(each) },
+      ),
+    );
   const own = changes.find(({ event }) => event === step.event);
   const last = own ?? { event: step.event, node: step.node, text: `${checked.text}, ${ending}` };
   const earlier = changes.filter((row) => row !== own);
@@ -33,16 +45,27 @@ export function stateStory(run: RecordedRun, code: ParsedCode | undefined, check
   // A result of a node that shows its state comes from that state.
   const source = isOfInvariant || own ? undefined : ofNode[0];
   const behind = isOfInvariant ? [...ofNode.slice(0, 2), ...earlier] : ofNode;
+  const [item, other] = items;
+  const subject = item !== undefined && other === undefined ? item.replace(/^\./, '') : 'state';
   return {
-    title: changes.length > 0 ? 'The latest changes of state' : 'The last result that the test has got',
+    title: changes.length > 0 ? `The latest changes of ${subject}` : 'The last result that the test has got',
     rows: [last, ...earlier],
     keyEvents: [
       ...(source ? [{ ...keyEventOf(source, 'before'), isCause: true } as const] : []),
       keyEventOf(last, 'consequence'),
     ],
-    quoted: uniqueBy(behind, ({ site }) => site).slice(0, QUOTED_MAX),
+    quoted: [...new Set(behind)],
     holdsUnderAnyFaults: isOfInvariant,
   };
+}
+
+/** The items of lists that a step changes, and that an earlier step on any node has changed, too. */
+function itemsWithHistory(run: RecordedRun, step: RecordedStep): string[] {
+  const own = new Set((stateChangesOf(run).get(step) ?? []).map(itemOf));
+  const earlier = [...stateChangesOf(run)].flatMap(([{ event }, differences]) =>
+    event < step.event ? differences : [],
+  );
+  return [...new Set(earlier.flatMap((each) => itemOf(each) ?? []))].filter((item) => own.has(item));
 }
 
 /** The steps that have changed a state, the latest first. A check may compare the nodes, so each one's last step comes before any earlier one. */
@@ -51,8 +74,19 @@ export function latestChanges(run: RecordedRun, isWanted: (step: RecordedStep) =
   return [...new Set([...uniqueBy(latestFirst, ({ node }) => node), ...latestFirst])];
 }
 
-export function stateChangeRow(run: RecordedRun, code: ParsedCode | undefined, step: RecordedStep, outcome = ''): Row {
-  const differences = stateChangesOf(run).get(step) ?? [];
+interface Told {
+  /** The words after the step's occasion. */
+  outcome?: string;
+  /** By default, all that the step has made. */
+  differences?: readonly StateDifference[];
+}
+
+export function stateChangeRow(
+  run: RecordedRun,
+  code: ParsedCode | undefined,
+  step: RecordedStep,
+  { outcome = '', differences = stateChangesOf(run).get(step) ?? [] }: Told = {},
+): Row {
   const text = `${occasionOf(run, step)}${outcome}: ${describeStateChange(differences)}`;
   return { event: step.event, node: step.node, text, site: code && writerOf(code, step, differences) };
 }
