@@ -310,7 +310,7 @@ function labelUnder(row: string, values: readonly ExpressionValue[], { room, isP
   const at = first ? positionOf(first.expression, row) : -1;
   if (first === undefined || at < 0) return undefined;
   const underline = ' '.repeat(textWidth(row.slice(0, at))) + (isPlace ? '^' : '─').repeat(textWidth(first.expression));
-  const value = first.isAssigned ? describeValue({ ...first, expression: '' }).trim() : first.value;
+  const value = first.isAssigned || first.isOld ? describeValue({ ...first, expression: '' }).trim() : first.value;
   const label = `${underline} ${value}${others.length > 0 ? `${others.some(isComparison) ? ';' : ', with'} ${listOf(others)}` : ''}`;
   return textWidth(label) <= room ? label : undefined;
 }

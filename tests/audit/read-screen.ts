@@ -38,7 +38,7 @@ function listIn([first, ...below]: string[]): string[] {
   const [code, beside = ''] = first.split('  → ');
   const [, indentation, underline, rest] = /^( *)([─^]+) (.*)/.exec(below[0] ?? '') ?? [];
   const under = underline
-    ? `${code.slice(indentation.length).slice(0, underline.length)} ${/^(becomes|changes)/.test(rest) ? '' : '= '}${rest}`
+    ? `${code.slice(indentation.length).slice(0, underline.length)} ${/^(becomes|changes|was)/.test(rest) ? '' : '= '}${rest}`
     : below.map((row) => row.trim()).join(' ');
   return [beside.replace(/^[a-z ]+(: |$)/, ''), under].flatMap(splitList);
 }
@@ -55,10 +55,11 @@ function splitList(text: string): string[] {
 }
 
 function valuesIn(phrase: string): Claim['values'] {
-  const [, expression, verb, before, value] = /^(.+?) (=|is|becomes|changes from (.+?) to) (.+)$/.exec(phrase) ?? [];
+  const [, expression, verb, before, value] =
+    /^(.+?) (=|is|was|becomes|changes from (.+?) to) (.+)$/.exec(phrase) ?? [];
   if (expression === undefined) throw new Error(`the audit cannot read '${phrase}'`);
   return [
-    { expression, value, isAfter: verb !== '=' && verb !== 'is' },
+    { expression, value, isAfter: !['=', 'is', 'was'].includes(verb) },
     ...(before === undefined ? [] : [{ expression, value: before, isAfter: false }]),
   ];
 }

@@ -1,13 +1,12 @@
-import { cutMiddle } from '../../base/cut-middle.ts';
-import { uniqueBy } from '../../base/group-by.ts';
 import { shownLine, shownText } from '../../base/shown-text.ts';
 import type { Certainty } from '../../testkit/lab-test/certainty.ts';
-import type { Excerpt, ExcerptLine, ExpressionValue } from '../../testkit/lab-test/excerpt.ts';
+import type { Excerpt, ExcerptLine } from '../../testkit/lab-test/excerpt.ts';
 import type { SourceFiles } from '../own-code/source-files.ts';
 import type { Execution, Trace } from '../slice/trace.ts';
 import { isPrint } from '../source/is-print.ts';
-import { accessOf, blockOf, exprsOf, type Func, parentsOf, type Stmt } from '../source/syntax.ts';
+import { blockOf, exprsOf, type Func, parentsOf, type Stmt } from '../source/syntax.ts';
 import type { Passage, Subject, ValuesAt } from './passage.ts';
+import { valuesOfLine } from './values-of-line.ts';
 
 /** The lines around a subject that an excerpt has. A screen shows as many of them as fit. */
 const REACH = { above: 12, below: 6 } as const;
@@ -15,9 +14,6 @@ const REACH = { above: 12, below: 6 } as const;
 const STATEMENT_LINES_MAX = 5;
 const LINE_CHARS_MAX = 400;
 const SENTENCE_CHARS_MAX = 400;
-const VALUE_CHARS_MAX = 80;
-const SHORT_CHARS = 44;
-const VALUES_MAX = 5;
 const LEVELS_MAX = 5;
 
 const NO_CODE = /^\s*(\/\/|$)/;
@@ -83,26 +79,6 @@ export function excerptOf(
     ...(isOtherSide && { isOtherSide }),
     certainty,
   };
-}
-
-/** The values that are worth showing beside a line. */
-export function valuesOfLine(
-  { text, note, isSubject }: { text: string; note?: string | undefined; isSubject: boolean },
-  { execution, isExact }: { execution: Execution; isExact: boolean },
-  { trace, valuesAt }: { trace: Trace; valuesAt: ValuesAt },
-): ExpressionValue[] {
-  const { stmt } = execution;
-  // Of a statement with several lines, each one gets the values that it names.
-  const named = [...assignedBy(trace, execution), ...valuesAt(execution, isExact)].filter(
-    ({ expression }) => stmt.lastLine === stmt.line || text.includes(expression),
-  );
-  // A condition that is one variable has its value as its outcome.
-  const isOutcome = ({ expression, value }: ExpressionValue) =>
-    note !== undefined && expression === stmt.condition?.text && /^(true|false)$/.test(value);
-  return telling(
-    named.filter((each) => !isOutcome(each)),
-    isSubject,
-  );
 }
 
 /** Blanks the prints. One that is all of its block stays, or the next statement would seem to take its place. */
@@ -174,48 +150,6 @@ function outcomeOf(trace: Trace, execution: Execution, isExact: boolean): string
   if (outcome === undefined || stmt.kind === 'loop') return undefined;
   const varies = !isExact && trace.repeatsOf(execution).some((each) => each.outcome === !outcome);
   return `${varies ? 'sometimes ' : ''}${outcome ? 'yes' : 'no'}`;
-}
-
-/** The record has only the state at the end of a step, so it tells the result of a statement that ran once and wrote last. */
-function assignedBy(trace: Trace, execution: Execution): ExpressionValue[] {
-  const { step, stmt } = execution;
-  const [{ target } = {}] = stmt.assignments.length === 1 ? stmt.assignments : [];
-  if (target === undefined || !trace.writersIn(step).has(stmt)) return [];
-  if (!trace.ranOnce(execution)) return [];
-  const { code } = trace;
-  const [change, other] = code.variables
-    .differencesIn(step)
-    .filter(({ site }) => code.stmtOf(code.statementAt(site)) === stmt);
-  // The change of one element is not the value of its list.
-  const isTarget = change?.path.at(-1)?.replace(/^\[.*/s, '[]') === accessOf(target).path.at(-1);
-  if (change?.after === undefined || other !== undefined || !isTarget) return [];
-  // A time is shown as `at 5 ms`, which cannot follow "from", "to" or "becomes".
-  const [before = '', after = ''] = [change.before, change.after].map((text) => text?.replace(/^at /, ''));
-  const isOwn = trace
-    .stmtsIn(step)
-    .every((each) => each === stmt || !each?.assignments.some((one) => one.target.text === target.text));
-  const showsBoth = isOwn && before !== '' && before !== after && before.length + after.length <= SHORT_CHARS;
-  // Of a list that has shrunk, only the length is told.
-  const value =
-    !showsBoth && /^\d+ elements$/.test(before) && /^\d+$/.test(after) ? `a list of length ${after}` : after;
-  return [{ expression: target.text, value, isAssigned: true, ...(showsBoth && { before: shownLine(before) }) }];
-}
-
-/** Leaves out long values, such as a whole server, unless a subject has no others. */
-function telling(all: readonly ExpressionValue[], isSubject: boolean): ExpressionValue[] {
-  const distinct = uniqueBy(all, ({ expression }) => expression);
-  const short = distinct.filter(({ value, isAssigned }) => value.length <= SHORT_CHARS || (isAssigned && isSubject));
-  const kept =
-    short.length > 0 || !isSubject
-      ? short
-      : distinct.filter(({ value }) => !value.startsWith('{') || value.length <= VALUE_CHARS_MAX);
-  // `next[peer]` says more than `peer`.
-  const outer = kept.filter(({ expression }) => expression.includes(`[${kept[0]?.expression}]`)).slice(0, 1);
-  return [...new Set([...outer, ...kept])].slice(0, VALUES_MAX).map((each) => ({
-    ...each,
-    expression: shownLine(each.expression),
-    value: shownLine(cutMiddle(each.value, VALUE_CHARS_MAX)),
-  }));
 }
 
 /** A screen is narrow, so a level of indentation has two spaces, or only one in deeply nested code. */

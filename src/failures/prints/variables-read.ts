@@ -1,6 +1,6 @@
 import { languageOf } from '../../languages/readers.ts';
 import type { Program } from '../source/program.ts';
-import { accessOf, type Expr, isOperation, operandsOf, receiverOf, type Stmt } from '../source/syntax.ts';
+import { accessOf, type Expr, isOperation, operandsOf, partsOf, receiverOf, type Stmt } from '../source/syntax.ts';
 
 /** An expression that can be evaluated once more without any effect. */
 export interface VariableRead {
@@ -30,8 +30,17 @@ export function variablesRead(program: Program, stmt: Stmt, whole: Expr): Variab
     const object = mayBeNull ? [{ text: of.text, rank: -1, nullTest: nullTestOf(of.text) }] : [];
     if (expr.kind === 'field') return [...object, ...within(of)];
     if (expr.kind !== 'index' && !isOperation(expr, '[:]')) return read(expr);
-    const length = isVariable(of) ? [{ text: lengthOf(of.text), rank: 1, bounds: expr.text }] : [];
-    return [...object, ...within(of), ...indices.flatMap(read), ...length];
+    if (!isVariable(of)) return [...within(of), ...indices.flatMap(read)];
+    const length = lengthOf(of.text);
+    // An element that is picked by the length, such as a median, depends on the order of the whole list.
+    const isPicked = of.kind === 'name' && indices.flatMap(partsOf).some(({ text }) => text === length);
+    return [
+      ...object,
+      ...within(of),
+      ...(isPicked ? read(of) : []),
+      ...indices.flatMap(read),
+      { text: length, rank: 1, bounds: expr.text },
+    ];
   };
   const read = (expr: Expr): VariableRead[] => {
     const { text } = expr;

@@ -1,8 +1,8 @@
 import { describeValue, type Excerpt } from '../../testkit/lab-test/excerpt.ts';
 import type { FactTable, ProvedPlace, RootCause } from '../../testkit/lab-test/root-cause.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
-import { valuesOfLine } from '../excerpts/excerpt-of.ts';
 import { executionOf, type ValuesAt } from '../excerpts/passage.ts';
+import { valuesOfLine } from '../excerpts/values-of-line.ts';
 import type { FullExplanation } from '../explain/explain-run.ts';
 import { besideStall } from '../explain/stall-of.ts';
 import type { SourceFiles } from '../own-code/source-files.ts';

@@ -39,6 +39,7 @@ const excerpt = z.strictObject({
             value: z.string(),
             isAssigned: z.literal(true).exactOptional(),
             before: z.string().exactOptional(),
+            isOld: z.literal(true).exactOptional(),
           }),
         )
         .exactOptional()

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { valuesOfLine } from '../../../src/failures/excerpts/excerpt-of.ts';
 import { joined } from '../../../src/failures/excerpts/excerpts-of.ts';
 import { subjectOf } from '../../../src/failures/excerpts/passage.ts';
+import { valuesOfLine } from '../../../src/failures/excerpts/values-of-line.ts';
 import { describeValue } from '../../../src/testkit/lab-test/excerpt.ts';
 import { sourcesOf } from './sources-of.ts';
 
