@@ -13,6 +13,7 @@ import { isHandouts } from '../source/is-handouts.ts';
 import { type Expr, exprsOf, type Func, lastName, receiverOf, type Stmt } from '../source/syntax.ts';
 import { returnOfPredicate } from '../waits/executed-lines.ts';
 import { sameCallAs } from './excerpt-of.ts';
+import { isAccused, mayBeGuessed } from './may-be-guessed.ts';
 import { messageBefore } from './message-before.ts';
 import { executionOf, type Passage, type Subject, subjectOf, type Traced } from './passage.ts';
 
@@ -35,14 +36,17 @@ export function ofKeyEvent(traced: Traced): Passage[] {
   if (run.step(event)?.told === 'boot' && !run.step(event)?.isRestart) return [];
   const delivery = keyEvent && deliveryIn(sources.trace, keyEvent);
   const sides = keyEvent ? otherSide(traced, keyEvent) : [];
-  const isOwn = ({ stmt }: Execution) => !isHandouts(stmt.func);
-  const guess = subjectIn(traced, event, isOwn);
+  const isOwn = (each: Execution) =>
+    !isHandouts(each.stmt.func) && mayBeGuessed(sources.trace, each, full.question, keyEvent);
+  // What a wrong step has done last is a part of the mistake. Of any other step, only the slice shows what matters.
+  const subjectOfStep = (isWanted: (each: Execution) => boolean) =>
+    suspectIn(traced, event, isWanted) ?? (isAccused(keyEvent) ? lastActIn(sources.trace, event, isWanted) : undefined);
+  const guess = subjectOfStep(isOwn);
   const actors = keyEvent ? goroutinesOf(sources.trace, keyEvent) : [];
   const isOfActor = (each: Execution) => isOwn(each) && actors.includes(sources.trace.goroutineAt(each));
   const seen = delivery && sides.length > 0 ? subjectOf(delivery) : undefined;
   const home = keyEvent && decidingFunction(sources, keyEvent, guess?.execution?.stmt);
-  const ranked =
-    subjectIn(traced, event, ({ stmt }) => stmt.func === home) ?? subjectIn(traced, event, isOfActor) ?? guess;
+  const ranked = subjectOfStep(({ stmt }) => stmt.func === home) ?? subjectOfStep(isOfActor) ?? guess;
   const subject = seen ?? (home || keyEvent?.unassigned ? ranked : toldBy(sources.trace, ranked));
   if (subject?.execution === undefined) return [];
   const lead = keyEvent && sentenceOf(run, keyEvent);
@@ -135,23 +139,26 @@ function goroutinesOf(trace: Trace, { event, site = -1, effect }: KeyEvent): (nu
   return (acts.length === 0 && isOnlyReaction ? all.slice(0, 1) : acts).map((each) => trace.goroutineAt(each));
 }
 
-/**
- * The statement of a step from which to read: the first one on which the failure depends, or else the step's last change or
- * statement.
- */
-function subjectIn(
+/** The first statement of a step on which the failure depends. */
+function suspectIn(
   traced: Traced,
   event: number | undefined,
   isWanted: (execution: Execution) => boolean,
 ): Subject | undefined {
-  const { full, sources } = traced;
-  const { trace } = sources;
+  const suspects = traced.full.suspects.filter((each) => each.event === event);
+  return suspectsThatRan(traced, suspects).find(({ execution }) => isWanted(execution));
+}
+
+/** A step's last change, or else its last statement. */
+function lastActIn(
+  trace: Trace,
+  event: number | undefined,
+  isWanted: (execution: Execution) => boolean,
+): Subject | undefined {
   const step = trace.run.step(event);
   const ran = step ? trace.executionsIn(step).filter(isWanted) : [];
-  const suspects = full.suspects.filter((each) => each.event === event);
-  const suspected = suspectsThatRan(traced, suspects).find(({ execution }) => isWanted(execution));
   const last = ran.findLast((each) => trace.writersIn(each.step).has(each.stmt)) ?? ran.at(-1);
-  return suspected ?? (last && subjectOf(last));
+  return last && subjectOf(last);
 }
 
 /** A suspect may be one line of a longer statement, such as a field of a message. */

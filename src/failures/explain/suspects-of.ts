@@ -41,6 +41,8 @@ export function suspectsOf(
   const decisive = explanation.decisiveEvents.map((event) => keyEventAt(event) ?? { event, isOmission: undefined });
   const wrong = decisive.filter(({ isOmission }) => !isOmission || ofWaits.length === 0);
   const isMarked = wrong.some(({ event }) => keyEventAt(event)?.role === 'mistake' || keyEventAt(event)?.isCause);
+  // The operation after which a test has measured a cost is no nearer to its cause than any other.
+  if (question.kind === 'cost' && !isMarked && ofWaits.length + ofStacks.length === 0) return [];
   const others = explanation.keyEvents
     .filter((each) => !wrong.includes(each) && (each.role !== 'before' || each.effect))
     .reverse();

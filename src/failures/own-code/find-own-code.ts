@@ -54,6 +54,13 @@ export function findOwnCode(
   };
 }
 
+/** The number of statements that a step in TypeScript has run within the first entries of its recorded path. */
+export function statementsWithin(path: string, entries: number, { statementOf }: OwnCode): number | undefined {
+  const first = path.split(' ', entries).map(Number);
+  if (first.length < entries || first.includes(MARK.gap)) return undefined;
+  return withStatements(first, statementOf).filter((entry) => siteOf(entry) >= 0).length;
+}
+
 /** In TypeScript a condition has an entry of its own, after that of its statement. The two become one. */
 function withStatements(entries: readonly number[], statementOf: readonly number[]): number[] {
   const path: number[] = [];

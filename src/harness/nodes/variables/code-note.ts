@@ -91,9 +91,8 @@ function isPromiseNote(note: unknown): boolean {
     return (kind === 'promise' || kind === 'lost-data') && isText(text) && isText(stack) && Number.isInteger(site);
   };
   const { begun, ended, misuses, rejection = { sites: [] } } = fieldsOf(note);
-  return (
-    isListOf(begun, isAwait) && isListOf(ended, Number.isInteger) && isListOf(misuses, isMisuse) && hasSites(rejection)
-  );
+  const isRejection = hasSites(rejection) && Number.isInteger(fieldsOf(rejection).entries ?? 0);
+  return isListOf(begun, isAwait) && isListOf(ended, Number.isInteger) && isListOf(misuses, isMisuse) && isRejection;
 }
 
 function isSite(site: unknown): boolean {

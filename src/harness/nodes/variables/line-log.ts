@@ -99,6 +99,11 @@ export class LineLog {
     this.reach(siteOf(entry));
   }
 
+  /** The number of the step's entries so far. */
+  get length(): number {
+    return this.#count;
+  }
+
   /** Notes that a statement has run, but not as a part of the step. */
   reach(site: number): void {
     if (site < 0 || this.#isReached[site] !== 0) return;

@@ -27,6 +27,15 @@ export interface PromiseNote {
   /** The ids of earlier waits. */
   ended: number[];
   misuses: Misuse[];
-  /** The sites through which an unhandled rejection has passed. `isThrown`: the error's own stack shows where it began. */
-  rejection?: { sites: number[]; isThrown: boolean } | undefined;
+  rejection?: Rejection | undefined;
+}
+
+/** A rejection that nothing has handled. */
+interface Rejection {
+  /** The sites through which it has passed. */
+  sites: number[];
+  /** True if the error's own stack shows where it began. */
+  isThrown: boolean;
+  /** The length of the step's log of statements when the error first left an async function. Other calls may run after that. */
+  entries?: number | undefined;
 }

@@ -1,6 +1,7 @@
 import type { Await, Misuse, PromiseNote } from '../../../harness/nodes/variables/promise-note.ts';
 import { withoutHostFrames } from '../../../harness/realm/stack.ts';
 import { USE, type Use } from '../variables/value-uses.ts';
+import type { Probes } from './probes.ts';
 
 /** One call of an async function. */
 interface Frame {
@@ -37,7 +38,7 @@ const ABORT_ERRORS = ['AbortError', 'TimeoutError'];
 export class PromiseProbes {
   /** A probe gets this number from before its expression was evaluated, and so knows what the expression has begun. */
   nextId = 0;
-  readonly #latestSite: () => number;
+  readonly #statements: Pick<Probes, 'latestSite' | 'lines'>;
   readonly #origins = new WeakMap<object, Origin>();
   readonly #told = new Set<string>();
   /** The id of the latest async call or RPC. */
@@ -48,11 +49,11 @@ export class PromiseProbes {
   #begun = new Map<Await, Frame>();
   #ended: number[] = [];
   #misuses: Misuse[] = [];
-  #passed = new Map<unknown, { sites: number[]; isThrown: boolean }>();
+  #passed = new Map<unknown, NonNullable<PromiseNote['rejection']>>();
   #rejection: PromiseNote['rejection'];
 
-  constructor(latestSite: () => number) {
-    this.#latestSite = latestSite;
+  constructor(statements: Pick<Probes, 'latestSite' | 'lines'>) {
+    this.#statements = statements;
     // Only the properties that a promise lacks are looked up here.
     const get = (target: object, key: string | symbol, promise: object) => {
       if (!(key in target) && promise instanceof Promise) this.#onRead(promise, key);
@@ -97,8 +98,9 @@ export class PromiseProbes {
   }
 
   throws({ wait }: Frame, error: unknown): unknown {
-    const { sites, isThrown } = this.#passed.get(error) ?? { sites: [], isThrown: wait === undefined };
-    this.#passed.set(error, { sites: [...sites, ...(wait?.sites ?? [this.#latestSite()])], isThrown });
+    const { latestSite, lines } = this.#statements;
+    const passed = this.#passed.get(error) ?? { sites: [], isThrown: wait === undefined, entries: lines.length };
+    this.#passed.set(error, { ...passed, sites: [...passed.sites, ...(wait?.sites ?? [latestSite])] });
     return error;
   }
 
@@ -132,11 +134,12 @@ export class PromiseProbes {
   }
 
   rejects(error: unknown, promise: object): void {
-    const { sites = [], isThrown = false } = this.#passed.get(error) ?? {};
+    const { sites = [], isThrown = false, entries } = this.#passed.get(error) ?? {};
     const name = error instanceof Error ? error.name : '';
     this.#rejection ??= {
       sites: [...sites.slice(0, 1), ...(this.#origins.get(promise)?.sites ?? sites).slice(-1)],
       isThrown: PROGRAMMING_ERRORS.includes(name) || (isThrown && !ABORT_ERRORS.includes(name)),
+      entries: isThrown ? entries : undefined,
     };
   }
 

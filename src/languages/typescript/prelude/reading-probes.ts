@@ -19,7 +19,7 @@ const VALUES_MAX = 2_000;
 
 /** The probes of a bundle, with those for promises and JSON, and the function that added prints call (`../source/source-language.ts`). */
 export class ReadingProbes extends Probes {
-  readonly promises: PromiseProbes = new PromiseProbes(() => this.latestSite);
+  readonly promises: PromiseProbes = new PromiseProbes(this);
   readonly json: JsonProbes = new JsonProbes(this, this.promises);
   readonly #outbox: Outbox;
   readonly #now = Date.now;
