@@ -32,7 +32,7 @@ type Stall = NonNullable<RootCause['stall']>;
 type Options = Partial<Pick<Known, 'valuesAt' | 'hasAllGuesses'>>;
 
 /**
- * The cause of a failure. Its place comes from a stack trace, or else from the statement that has done the wrong thing.
+ * The cause of a failure. Its place comes from a stack trace, or else from the statement that has written a wrong value.
  *
  * @param full absent for a run that has not been repeated.
  */

@@ -6,7 +6,7 @@ const LINE_CHARS_MAX = 200;
 /** A line of the submission. */
 export type QuotedLine = Omit<ReportedCause['lines'][number], 'isGuess'>;
 
-/** The place in a heading, which the run proves. */
+/** The place in a heading: where the failure was observed. The mistake may be in earlier code. */
 export type ProvedPlace = ReportedCause['place'];
 
 /** Something that was seen in a run that got nowhere, and the lines at which its goroutines were. */
