@@ -74,8 +74,8 @@ export const adoptsTermOfRequest: Obligation = ({ run, question }) => {
   // A server reports its term only if no goroutine holds its lock.
   const call = unheeded.find(({ to, term }) => run.changesOf(to).every(({ role }) => role && role.term < term));
   const lasts = call && unheeded.length >= TIMES_MIN && msBetween(run, call.replied) >= TIMEOUT_MS_MIN;
-  const last = run.step(question.event);
-  if (!call || !(lasts || (last?.node === call.to && last.returns?.[0]?.method === 'getState'))) return undefined;
+  const behind = question.observation?.kind === 'term-behind' ? question.observation.node : undefined;
+  if (!call || !(lasts || behind === run.name(call.to))) return undefined;
   const what: Action = {
     kind: 'ignores-term-of-request',
     rpc: nameOf(call),
