@@ -6,14 +6,14 @@ import type { Execution, Trace } from '../slice/trace.ts';
 import { isHandouts } from '../source/is-handouts.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
 import { isPrint } from '../source/is-print.ts';
-import { exprsOf, lastName, parentsOf, type Stmt } from '../source/syntax.ts';
+import { type Expr, exprsOf, isOperation, lastName, operandsOf, parentsOf, type Stmt } from '../source/syntax.ts';
 import { ofAnswer } from '../waits/executed-lines.ts';
 import { executionOf, type Passage, subjectOf } from './passage.ts';
 
 const GUARDS_MAX = 2;
 /** A second condition that is further above mostly tells the kinds of entries apart. */
 const NEAR_LINES = 20;
-/** A function with no more statements, and no early return, only does what its caller has decided. */
+/** A function with no more statements, and no condition, only does what its caller has decided. */
 const HELPER_STMTS_MAX = 5;
 
 export function serviceLinesIn(trace: Trace, step: RecordedStep | undefined): Execution[] {
@@ -59,7 +59,7 @@ export function guardsOf(trace: Trace, execution: Execution): Execution[] {
 export function withGuards(trace: Trace, execution: Execution | undefined, lead: string): Passage[] {
   if (execution === undefined) return [];
   const { stmts } = execution.stmt.func;
-  const isHelper = stmts.length <= HELPER_STMTS_MAX && !stmts.some(leavesEarly);
+  const isHelper = stmts.length <= HELPER_STMTS_MAX && stmts.every(({ condition }) => condition === undefined);
   const caller = trace.callerOf(execution)?.execution;
   const passageOf = (own: Execution): Passage => {
     // A condition on the statement's own line has the values that matter.
@@ -90,18 +90,32 @@ export function withGuards(trace: Trace, execution: Execution | undefined, lead:
 
 /** A condition, and the `return` of the last function that it has asked. */
 export function withPredicate(trace: Trace, condition: Execution, passage: Omit<Passage, 'subjects'>): Passage[] {
-  const { stmt, step, position } = condition;
-  const asked = trace.program.calledBy(stmt);
-  const end = trace.after(condition).position;
-  const returned = serviceLinesIn(trace, step).findLast(
-    (each) =>
-      each.position > position && each.position < end && each.stmt.kind === 'return' && asked.includes(each.stmt.func),
-  );
+  const returned = answerTo(trace, condition);
   // A function that returns a constant has its reason in the condition before that.
   const isConstant = returned?.stmt.values.every(({ text }) => /^(true|false)$/.test(text));
   const reason = (returned && isConstant && guardsOf(trace, returned)[0]) || returned;
   const own: Passage = { ...passage, subjects: [subjectOf(condition)] };
   return reason ? [own, { subjects: [subjectOf(reason)] }] : [own];
+}
+
+/** A statement's condition, or that of its first `?:`. */
+export function questionOf(stmt: Stmt): Expr | undefined {
+  const choice = exprsOf(stmt).find((expr) => isOperation(expr, '?:'));
+  return stmt.condition ?? (choice && operandsOf(choice)[0]);
+}
+
+/** The last `return` of a function that a statement has called. One that only passes the question on is left out. */
+function answerTo(trace: Trace, asking: Execution): Execution | undefined {
+  const { stmt, step, position } = asking;
+  const question = questionOf(stmt)?.text ?? stmt.text;
+  const asked = trace.program.calledBy(stmt).filter(({ name }) => stmt.condition ?? question.includes(name));
+  const end = trace.after(asking).position;
+  const returned = serviceLinesIn(trace, step).findLast(
+    (each) =>
+      each.position > position && each.position < end && each.stmt.kind === 'return' && asked.includes(each.stmt.func),
+  );
+  const passesOn = returned?.stmt.func.stmts.length === 1 && returned.stmt.values[0]?.kind === 'call';
+  return (passesOn && answerTo(trace, returned)) || returned;
 }
 
 /** The steps of a server from a request's arrival to its reply. */

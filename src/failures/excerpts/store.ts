@@ -1,17 +1,20 @@
 import { groupsOf } from '../../base/group-by.ts';
 import { showNumber, showTimes } from '../../base/show-number.ts';
 import type { RecordedNode, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
-import { attemptsOf, groupName, requestsOf } from '../record/requests.ts';
+import { attemptsOf, requestsOf } from '../record/requests.ts';
 import { timeOf } from '../record/row.ts';
 import { senderOf } from '../slice/messages.ts';
 import { fieldsIn } from '../slice/state.ts';
 import type { Trace } from '../slice/trace.ts';
 import type { Effect } from '../source/effects.ts';
+import { linkOf } from '../store/link.ts';
 import { onlyAsks } from '../store/shard-groups.ts';
+import { wrongRestoreOf } from '../store/wrong-restore.ts';
 import { describeMismatch, mismatchOf } from '../trail/replicas.ts';
 import { savingOf } from '../trail/saving-of.ts';
 import type { Trail } from '../trail/trail.ts';
 import { hasHangingCall } from '../waits/call-waits.ts';
+import { ofLink } from './link-lines.ts';
 import { type Passage, type PassagesByRole, subjectOf, type Traced } from './passage.ts';
 import { hasDecisivePause } from './pause.ts';
 import { mentions, refusalOf, serviceLinesIn } from './service-lines.ts';
@@ -27,15 +30,20 @@ export function withStore(general: PassagesByRole, traced: Traced): PassagesByRo
   const { full, cause, stack, failure, sources } = traced;
   const { trace } = sources;
   const { trail, story } = full.store ?? {};
-  const restore =
-    trail && (trail.question.kind === 'wrong-value' || trail.question.kind === 'hang') ? ofRestore(trace, trail) : [];
   const { rule } = full.wrongStep ?? {};
+  const isOfRestore = rule === 'services.linearizability/restore-snapshot';
+  const mayBeRestore = trail?.question.kind === 'wrong-value' || trail?.question.kind === 'hang';
+  const restore = mayBeRestore ? ofRestore(trace, trail, isOfRestore) : [];
+  if (isOfRestore && trail?.key !== undefined && restore.length > 0) return { ...general, place: [], step: restore };
   // The run does not show whether the saving or the restoring has lost something.
-  if (rule === 'services.linearizability/restore-snapshot') {
+  if (isOfRestore) {
     const coders = restore.flatMap(({ subjects, isAside }) => (isAside ? [] : { subjects }));
     return { ...general, [cause.place ? 'snapshot' : 'restore']: coders };
   }
   const hasOwnLines = failure.holds ?? (stack[0] && cause.place) ?? full.suspects.find(({ isProved }) => isProved);
+  const link = trail && rule !== undefined ? linkOf(trail) : undefined;
+  const ofBroken = trail && link && link.event === full.wrongStep?.event ? ofLink(trace, trail, link, story) : [];
+  if (ofBroken.length > 0) return { ...general, place: [], step: ofBroken };
   if (rule !== undefined || hasOwnLines || hasDecisivePause(traced)) return general;
   const wait = mayBeSlow(traced) ? ofLongestWait(trace) : undefined;
   if (wait) return { ...general, [wait.isSleep ? 'sleep' : 'slowRpc']: [wait] };
@@ -112,17 +120,17 @@ function ofLongestWait(trace: Trace): (Passage & { isSleep: boolean }) | undefin
   return { lead, subjects: [{ file: stmt.func.file, line: stmt.line }], isSleep };
 }
 
-/** The first variable that differs after a restore, with the lines that have read and written the snapshot. */
-function ofRestore(trace: Trace, { divergences, marks, operation, key }: Trail): Passage[] {
+/**
+ * The first variable that differs after a restore, with the lines that have read and written the snapshot.
+ *
+ * @param isTold true if the wrong step's own words introduce the first passage.
+ */
+function ofRestore(trace: Trace, trail: Trail, isTold: boolean): Passage[] {
   const { run, code, program } = trace;
-  const end = operation?.end ?? Number.POSITIVE_INFINITY;
-  // A key may have come from any group, but an admin's operation depends only on the group that it has called.
-  const called = key === undefined ? operation?.requests.map(({ to }) => groupName(run, to)) : undefined;
-  const matters = ({ event, node }: RecordedStep) => event < end && (called?.includes(groupName(run, node)) ?? true);
-  const divergence = divergences.find(({ odd: { restore } }) => restore !== undefined && matters(restore));
-  const restore = divergence?.odd.restore;
-  if (divergence === undefined || restore === undefined) return [];
-  const mismatch = mismatchOf(code, divergence, marks);
+  const wrong = wrongRestoreOf(trail);
+  if (wrong === undefined) return [];
+  const { divergence, restore } = wrong;
+  const mismatch = mismatchOf(code, divergence, trail.marks);
   const names = fieldsIn(divergence.variable.slice(divergence.variable.length > 1 ? 1 : 0)).map((each) =>
     each.slice(1),
   );
@@ -137,15 +145,17 @@ function ofRestore(trace: Trace, { divergences, marks, operation, key }: Trail):
   const saved = lineIn(savingOf(run, restore), 'encode');
   const what = `${run.name(restore.node)} ${restore.isRestart ? 'restarts' : 'gets a snapshot'} at ${timeOf(run, restore.event)}`;
   const sentence = `${what}; ${describeMismatch(divergence, mismatch)}`;
+  const ran = serviceLinesIn(trace, restore);
   // A service may ignore the snapshot, or have an encoding of its own. Without a decoder, the encoder is no suspect.
-  const other = read.line ? undefined : serviceLinesIn(trace, restore).at(-1);
+  const other = read.line ? undefined : (ran.findLast(({ stmt }) => /snapshot/i.test(stmt.text)) ?? ran.at(-1));
+  if (other && isTold) return [{ subjects: [subjectOf(other)], isAside: true }];
   if (other) return [{ lead: `${sentence}. That step runs this line`, subjects: [subjectOf(other)], isAside: true }];
   return (saved.isNamed ? [read, saved] : [saved, read])
     .flatMap(({ line }) => line ?? [])
     .map((line, at) => {
       const here = `The snapshot is ${line === read.line ? 'read' : 'written'} here`;
       return {
-        lead: at === 0 ? `${sentence}. ${here}` : here,
+        lead: at > 0 ? here : isTold ? undefined : `${sentence}. ${here}`,
         // The values of these lines are whole snapshots.
         subjects: [{ ...subjectOf(line), execution: undefined }],
       };

@@ -114,7 +114,7 @@ function tableOf(path: Path): string {
 }
 
 /** The lines that have read one of some variables for a message, and the one that has put the message together. */
-function ofSender(trace: Trace, carrier: Carrier | undefined, ...paths: Path[]): Passage[] {
+export function ofSender(trace: Trace, carrier: Carrier | undefined, ...paths: Path[]): Passage[] {
   if (carrier === undefined) return [];
   const { request, isReply, from } = carrier;
   const frames = framesOf(trace, (isReply ? answererOf : senderOf)(trace, request));

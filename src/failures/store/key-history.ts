@@ -9,13 +9,16 @@ import type { Path } from '../own-code/variable.ts';
 import { nameOf, shorten, showCall, showOperation } from '../record/describe-step.ts';
 import { showIdsIn } from '../record/request-ids.ts';
 import type { Attempts } from '../record/requests.ts';
-import type { Row } from '../record/row.ts';
-import { timeOf } from '../record/row.ts';
+import { type Row, rowAt, timeOf } from '../record/row.ts';
 import { stringsIn, type Write } from '../trail/find-variables.ts';
 import type { History } from '../trail/history.ts';
-import { copiesOf, type Entry } from '../trail/trail.ts';
+import { copiesOf, type Trail } from '../trail/trail.ts';
 import type { Carrier } from './carrier.ts';
-import type { KeyChange, KeyStory } from './key-story.ts';
+import { type Entry, isPlainWrite } from './entries.ts';
+import { type KeyChange, keyChangesOf } from './key-changes.ts';
+import type { KeyStory } from './key-story.ts';
+import { linkOf } from './link.ts';
+import { rowsOfLink } from './link-rows.ts';
 import { groupLabel } from './shard-groups.ts';
 
 const END_CHARS = 10;
@@ -27,16 +30,20 @@ const MESSAGE_CHARS = 64;
 /** Without a write to follow, the short history has so many of the last changes. */
 const LAST_CHANGES = 3;
 /** A clerk that gets no reply may put its request into the log again and again. */
-export const ENTRIES_MAX = 3;
+const ENTRIES_MAX = 3;
 
 /** The changes of a key and of its clerk's entry, with the two operations that conflict and each copy of the last one. */
-export function keyHistoryOf(run: RecordedRun, code: ParsedCode, story: KeyStory): History {
-  const { key, operation, write, ofKey, ofClerk, stores, turn, remembered, leftBehind, executions } = story;
+export function keyHistoryOf(trail: Trail, code: ParsedCode, story: KeyStory): History {
+  const { run } = trail;
+  const { key, operation, write, ofKey, ofClerk, stores, turn, remembered, leftBehind } = story;
+  const link = linkOf(trail);
+  const executed = write ? keyChangesOf(trail).log.executedIn(write, stores) : [];
+  const isPaired = stores.length > 0 && executed.every(Boolean);
   const [first, again] = stores;
   const isBeside = ({ step }: KeyChange) => again !== undefined && [first?.step, again.step].includes(step);
   const next = first ? undefined : ofKey.find(({ step }) => step.event > (write?.end ?? Number.NaN));
   const since = first ? ofKey.slice(ofKey.indexOf(first)) : ofKey;
-  const last = again || turn || next || leftBehind ? [] : since.slice(-LAST_CHANGES);
+  const last = again || turn || next || leftBehind ? [] : since.slice(link ? -1 : -LAST_CHANGES);
   // A move that repeats an earlier one is told with that one.
   const twin = ofKey.findLast((each) => each !== turn && each.carrier && each.carrier.left === turn?.carrier?.left);
   // The row of a second store has the old value of the clerk's entry.
@@ -51,6 +58,7 @@ export function keyHistoryOf(run: RecordedRun, code: ParsedCode, story: KeyStory
     next,
     leftBehind?.held,
     leftBehind && ofKey.find(({ step }) => step.event > leftBehind.transfer.left),
+    link?.kind === 'after-handover' && 'step' in link.handover ? link.handover : undefined,
     ...last,
     ...ofClerk.filter(isBeside),
   ]);
@@ -58,16 +66,16 @@ export function keyHistoryOf(run: RecordedRun, code: ParsedCode, story: KeyStory
   const labelOf = remember((path: Path) => shortPath(path, paths));
   const changes = [...ofKey, ...ofClerk].map((change): Row => {
     const statement = code.statementAt(change.site);
-    const { entry } = executions.find(({ store }) => store === change) ?? {};
+    const entry = executed[stores.indexOf(change)];
     const [node = 0, ...laterNodes] = new Set(change.replicas.map(({ step }) => step.node));
     const text = describeChange(run, change, labelOf(change.path));
     return {
       event: change.step.event,
       node,
       laterNodes,
-      text: entry && write ? `${describeEntry(run, entry, write)}: ${text}` : text,
+      text: isPaired && entry && write ? `${describeEntry(run, entry, write)}: ${text}` : text,
       place: statement && { file: statement.file, line: statement.line },
-      hasVerb: change.isRestore || Boolean(entry && write),
+      hasVerb: change.isRestore || Boolean(isPaired && entry),
       site: change.site,
       isLoss: change === turn && !again,
       ...(short.has(change) && { isInShort: true }),
@@ -79,9 +87,8 @@ export function keyHistoryOf(run: RecordedRun, code: ParsedCode, story: KeyStory
     return each.end === undefined ? [] : { event: each.end, node: each.node, text: describeEnd(run, each), isInShort };
   });
   const messages = [
-    ...executions
-      .flatMap(({ entry, store }) => (entry && write && !store ? rowOfEntry(run, entry, write) : []))
-      .slice(0, ENTRIES_MAX),
+    ...(write && !isPaired ? rowsOfEntries(trail, write) : []),
+    ...(link ? rowsOfLink(run, link) : []),
     ...(leftBehind ? [rowOfTransfer(run, leftBehind.transfer)] : []),
   ];
   return {
@@ -90,8 +97,14 @@ export function keyHistoryOf(run: RecordedRun, code: ParsedCode, story: KeyStory
   };
 }
 
-export function rowOfEntry(run: RecordedRun, entry: Entry, write: Write): Row {
-  return { event: entry.event, node: entry.node, text: describeEntry(run, entry, write), isInShort: true };
+/** The entries of a write, each where it is first applied. */
+export function rowsOfEntries(trail: Trail, write: Write): Row[] {
+  const { run } = trail;
+  const own = keyChangesOf(trail).log.committedFor(write);
+  return own
+    .filter(({ command }) => isPlainWrite(run.value(command), write.text))
+    .slice(0, ENTRIES_MAX)
+    .map((entry) => ({ ...rowAt(run, entry.step.event, describeEntry(run, entry, write)), isInShort: true }));
 }
 
 /** `applies append("x") at index 7, with clientId 5 and seq 3` */
@@ -114,7 +127,11 @@ export function describeEnd(run: RecordedRun, operation: Attempts): string {
   return result === null ? `returns from ${call}` : `gets ${shorten(result, 44)} from ${call}`;
 }
 
-function describeChange(run: RecordedRun, { step, old, value, isRestore, carrier }: KeyChange, name: string): string {
+export function describeChange(
+  run: RecordedRun,
+  { step, old, value, isRestore, carrier }: KeyChange,
+  name: string,
+): string {
   const change = `${name} ${showEnds(old, value).join(' → ')}`;
   if (isRestore) return `${step.isRestart ? 'restarts' : 'gets a snapshot'}: ${change}`;
   if (carrier === undefined) return change;

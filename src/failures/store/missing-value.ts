@@ -1,11 +1,11 @@
 // The ways in which a get misses a stored value: it is overwritten, left behind in a move, not read, or with a later owner.
 
-import type { Json, RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
+import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import { attemptsOf, groupName, type Request, requestsOf } from '../record/requests.ts';
 import { endOfText, stringsIn, type Write } from '../trail/find-variables.ts';
 import { type Holding, VALUE_END_CHARS } from '../trail/holdings.ts';
 import type { Trail } from '../trail/trail.ts';
-import { type Carrier, TEXT_CHARS_MIN } from './carrier.ts';
+import { type Carrier, shardsIn, TEXT_CHARS_MIN } from './carrier.ts';
 
 /** So many written texts are looked for, to see which RPCs move values. */
 const SAMPLES_MAX = 40;
@@ -31,17 +31,13 @@ export function emptyTransferAfter({ run, marks, answer }: Trail, holding: Holdi
     if (left === undefined || came === undefined || groupName(run, from) !== group) return [];
     const isBetween = left > holding.step.event && came < (answer?.replied ?? 0);
     const isAccepted = /^(ok)?$/i.test(String(request.err ?? ''));
-    const isOfShard = request.key === undefined && namesShard(run.value(request.args), shard);
+    const isOfShard = request.key === undefined && shardsIn(run.value(request.args)).includes(shard);
     return isBetween && isAccepted && isOfShard ? { request, isReply, from, left } : [];
   });
   const contents = transfers.map(({ request, isReply }) => contentOf(run, request, isReply));
   // The record cuts a long message.
   if (!PLAIN.test(end) || contents.some((text) => text.includes(end) || text.endsWith('…'))) return undefined;
   return transfers.find((each) => movesValues(run, each));
-}
-
-function namesShard(args: Json, shard: number): boolean {
-  return Object.entries(args ?? {}).some(([name, value]) => /shard/i.test(name) && [value].flat().includes(shard));
 }
 
 /** Other RPCs only confirm or delete a shard, or have an encoding that hides its values. */

@@ -4,15 +4,13 @@ import { showNumber } from '../../base/show-number.ts';
 import { key2shard as olderKey2shard } from '../../sdk/shardkv.ts';
 import { key2shard } from '../../sdk/shardkv1.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
-import type { TextId } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { Facts } from '../obligations/obligation.ts';
 import type { Question } from '../obligations/question.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
-import { field, operationIn, showValue } from '../record/describe-step.ts';
+import { field, showValue } from '../record/describe-step.ts';
 import {
   type Attempts,
   attemptsOf,
-  groupName,
   hasService,
   pendingOf,
   type Request,
@@ -35,18 +33,9 @@ export interface Trail extends Facts {
   marks: readonly string[];
   /** The RPCs about the key and about its shard, in the order of sending. */
   requests: readonly Request[];
-  /** The log entries that write the key, each where it is first applied. Without a key, all that write. */
-  entries: readonly Entry[];
   holdings: readonly Holding[];
   /** The places at which replicas of a state machine begin to differ. */
   divergences: readonly Divergence[];
-}
-
-export interface Entry {
-  event: number;
-  node: number;
-  index: number;
-  command: TextId;
 }
 
 /** Names of operations that change nothing. */
@@ -56,7 +45,7 @@ const CONFIG_SERVER = 'config server';
 /** Finds the thing that failed; undefined for a failure of Raft itself, and for the crash of a server. */
 export function trailOf(run: RecordedRun, question: Question, code: ParsedCode | undefined): Trail | undefined {
   if (question.kind === 'crash') return undefined;
-  const empty: Trail = { run, question, code, marks: [], requests: [], entries: [], holdings: [], divergences: [] };
+  const empty: Trail = { run, question, code, marks: [], requests: [], holdings: [], divergences: [] };
   const operation = failedOperation(run, question);
   if (operation !== undefined) return ofKey(empty, operation);
   const last = run.step(question.evidence.at(-1)?.event);
@@ -79,15 +68,26 @@ export function storedConfiguration({ run }: Trail, until: number): Request | un
   return requestsOf(run).findLast(isStored);
 }
 
-function failedOperation(run: RecordedRun, { kind, evidence }: Question): Attempts | undefined {
+function failedOperation(run: RecordedRun, { kind, evidence, observation }: Question): Attempts | undefined {
   const ofClients = evidence.filter(({ client, node }) => client !== undefined || run.isClient(node ?? -1));
   const last = ofClients.findLast(({ role }) => role !== 'before') ?? ofClients.at(-1);
   const own = attemptsOf(run).filter(({ node }) => node === (last?.client ?? last?.node));
   if (kind === 'hang') return own.find(({ end }) => end === undefined) ?? pendingOf(run)[0];
-  // A test judges an operation as soon as it has returned, or at its own end.
-  if (evidence.length === 0 && kind === 'wrong-value')
-    return attemptsOf(run).reduce<Attempts | undefined>((a, b) => ((b.end ?? 0) > (a?.end ?? 0) ? b : a), undefined);
+  if (evidence.length === 0 && kind === 'wrong-value') return lastReturned(run, observation);
   return own.find(({ end = Number.POSITIVE_INFINITY }) => end >= (last?.event ?? 0));
+}
+
+/** A test judges an operation as soon as it has returned, or at its own end. Another clerk may then read the key once more. */
+function lastReturned(run: RecordedRun, observation: Question['observation']): Attempts | undefined {
+  const done = attemptsOf(run).filter(({ end }) => end !== undefined);
+  const isCall = observation !== undefined && 'node' in observation && 'method' in observation;
+  const named = isCall
+    ? done.filter(({ node, method }) => run.name(node) === observation.node && method === observation.method)
+    : [];
+  return (named.length > 0 ? named : done).reduce<Attempts | undefined>(
+    (a, b) => (b.end! > (a?.end ?? 0) ? b : a),
+    undefined,
+  );
 }
 
 function ofKey(trail: Trail, operation: Attempts | undefined): Trail {
@@ -113,9 +113,8 @@ function ofKey(trail: Trail, operation: Attempts | undefined): Trail {
   const answer = answered?.findLast(({ err }) => err !== 'ErrWrongLeader') ?? answered?.at(-1);
   const marks = key === undefined && shard !== undefined ? [`[${shard}]`] : marksOf(run, key);
   const holdings = code && key !== undefined ? holdingsOf(run, code, pathsOfKey(run, code, key)) : [];
-  const entries = operation === undefined ? [] : entriesOf(run, key);
   const divergences = divergencesOf(run, code ? replicatedVariables(run, code) : []);
-  return { ...trail, operation, answer, key, marks, requests, entries, holdings, divergences };
+  return { ...trail, operation, answer, key, marks, requests, holdings, divergences };
 }
 
 /** Solutions of the older lab may have RPCs with the same names, but they have another function for shards. */
@@ -129,22 +128,6 @@ export function marksOf(run: RecordedRun, key: string | undefined): string[] {
   const hasGroups = run.record.nodes.some(({ name }) => name.startsWith('controller'));
   const shards = isSharded(run) ? [key2shard(key)] : hasGroups ? [olderKey2shard(key)] : [];
   return [JSON.stringify(key), ...shards].map((segment) => `[${segment}]`);
-}
-
-function entriesOf(run: RecordedRun, key: string | undefined): Entry[] {
-  const text = key === undefined ? '' : JSON.stringify(key);
-  const entries = new Map<string, Entry>();
-  for (const { event, node, applies = [] } of run.record.steps) {
-    for (const { index, command } of applies) {
-      if (!run.record.texts[command]?.includes(text)) continue;
-      const name = `${groupName(run, node)} ${index}`;
-      if (!entries.has(name)) entries.set(name, { event, node, index, command });
-    }
-  }
-  return [...entries.values()].filter(({ command }) => {
-    const { op = '', args = [key] } = operationIn(run.value(command)) ?? {};
-    return !READ.test(op) && (key === undefined || args.includes(key));
-  });
 }
 
 /** A request that takes longer to arrive is called late. */

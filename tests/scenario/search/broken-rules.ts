@@ -44,6 +44,7 @@ export const BROKEN_RULES: Partial<Record<RuleName, readonly string[]>> = {
   'raft.apply-order/snapshot-at-start': ['R54'],
   'services.linearizability/read-through-log': ['K01', 'K20', 'C10', 'Q01'],
   'services.linearizability/restore-snapshot': ['A05', 'A06'],
+  'services.acknowledged-writes-last/keep-trying': ['K18', 'K19'],
   'replicated.progress/stop-waiting': ['A02'],
   'rsm.replicas-agree': ['A04'],
   'kvsrv.maybe-after-retry': ['P01', 'Q02'],

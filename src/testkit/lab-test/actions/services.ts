@@ -83,6 +83,28 @@ export const SERVICE_ACTIONS = {
     `receives ${command} again, at index ${index}`,
   'returns-without-rpc': ({ method }: { method: string }) => `returns from ${method}, and has sent no RPC`,
   'is-slow': (pace: SeenPace) => `has made ${showPace(pace)}`,
+  'returns-unanswered': ({ call }: { call: string }) =>
+    `returns from ${call}, although it has got no reply that says the write is done`,
+  'acknowledges-other-entry': ({ call, index, other }: { call: string; index: number; other: string | undefined }) =>
+    `acknowledges ${call}, whose entry was never committed: index ${index} went to another command${other ? `, ${other}` : ''}`,
+  'acknowledges-early': ({ call, index }: { call: string; index: number | undefined }) =>
+    `acknowledges ${call}, although no server has applied ${index === undefined ? 'it' : `its entry, for which it got index ${index}`}`,
+  'acknowledges-unlogged': ({ call, start }: { call: string; start: string }) =>
+    `acknowledges ${call} without calling ${start}(), although no server has applied that write`,
+  'skips-write': ({ call, index }: { call: string; index: number }) =>
+    `applies ${call} at index ${index} without changing the key, and the write is acknowledged`,
+  'reuses-ids': ({ call, ids, earlier }: { call: string; ids: string; earlier: string }) =>
+    `sends ${call} with ${ids}, like ${earlier}; the write is acknowledged, but not executed`,
+  'executes-after-handover': (seen: { call: string; receiver: string | undefined; rpc: string | undefined }) =>
+    `executes ${seen.call} after its group has ${seen.rpc ? `sent the key away with ${seen.rpc}` : 'put the key aside for its next owner'}${seen.receiver ? `; ${seen.receiver} gets the value without this write` : ''}`,
+  'executes-before-arrival': ({ call }: { call: string }) =>
+    `executes ${call} before the key has arrived from its former group, whose value then replaces this write`,
+  'executes-after-move': ({ call, group }: { call: string; group: string }) =>
+    `executes ${call} again, although ${group} had executed it before the key moved`,
+  'executes-again': ({ call, indices }: { call: string; indices: readonly number[] | undefined }) =>
+    `executes ${call} a second time${indices ? `: it is in the log at index ${indices.join(' and at index ')}` : ''}`,
+  'restores-other-state': ({ isRestart, difference }: { isRestart: boolean; difference: string }) =>
+    `${isRestart ? 'restarts' : 'gets a snapshot'}, and then differs from its group: ${difference}`,
   'returns-maybe': () => 'returns ErrMaybe from put',
   'returns-uncommitted': ({ method }: { method: string }) =>
     `returns from ${method}, although no new entry has been applied since the call`,
