@@ -4,7 +4,7 @@ import { readsMessage } from './entry-lines.ts';
 import { type Passage, subjectOf } from './passage.ts';
 import { guardsOf, questionOf, withPredicate } from './service-lines.ts';
 
-const GUARDS_MAX = 2;
+const GUARDS_MAX = 3;
 
 /** A statement with the conditions that have let it run, and what these have asked. */
 export function decisionOf(trace: Trace, execution: Execution | undefined, lead?: string): Passage[] {

@@ -12,15 +12,10 @@ import { mentions, serviceLinesIn } from './service-lines.ts';
 
 /** The fields of the labs' `ApplyMsg`, in both languages. */
 const COMMAND = ['command', 'Command'];
-const FIELDS = [
-  ...COMMAND,
-  'commandValid',
-  'CommandValid',
-  'snapshotValid',
-  'SnapshotValid',
-  'commandIndex',
-  'CommandIndex',
-];
+const INDEX = ['commandIndex', 'CommandIndex'];
+const FIELDS = [...COMMAND, ...INDEX, 'commandValid', 'CommandValid', 'snapshotValid', 'SnapshotValid'];
+/** Go's optimizer may leave no trace of the statement that takes the command out. */
+const CONTENT = [...COMMAND, ...INDEX];
 
 export function readsMessage(stmt: Stmt): boolean {
   return FIELDS.some((name) => !COMMAND.includes(name) && mentions(stmt, name));
@@ -39,7 +34,7 @@ export function ranForEntry(trace: Trace, entry: Pick<Entry, 'step' | 'index'>):
     const border = firstOf([true, false], (withSnapshots) => borderOf(trace, entry, { stmt, steps, withSnapshots }));
     const round = border && roundFrom(trace, border);
     // A function that only puts messages into a queue is followed by the execution of none of them, or of all.
-    const readers = round?.map((each) => each.stmt).filter((each) => reads(COMMAND, each)) ?? [];
+    const readers = round?.map((each) => each.stmt).filter((each) => reads(CONTENT, each)) ?? [];
     return readers.length > 0 && new Set(readers).size === readers.length ? round : undefined;
   });
 }

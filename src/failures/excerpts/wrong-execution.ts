@@ -42,7 +42,8 @@ export function ofSkipped(
     `At ${timeOf(trace.run, earlier.step.event)}, an earlier entry of this write has left the key unchanged, too`;
   const ofEarlier = earlier && isNoted ? ofEntry(earlier, noted) : [];
   const own = ofEntry(entry);
-  return [...own, ...ofEarlier, ...ofReply(trace, answer, own.length > 0 ? 'The server replies here' : undefined)];
+  if (own.length === 0) return story ? ofKeyStory(trace, story, undefined) : [];
+  return [...own, ...ofEarlier, ...ofReply(trace, answer, 'The server replies here')];
 }
 
 /**

@@ -31,8 +31,8 @@ export function outOfTurn(trail: Trail, until: number): Link | undefined {
   const moves = isWhole ? movesIn(run, ofKey) : [];
   const links = moves
     .flatMap((move) => [afterHandover(trail, move), beforeArrival(trail, move, moves)])
-    .concat(isWhole ? afterRemoval(run, ofKey) : [])
-    .filter((link): link is OutOfTurn => link !== undefined && isAcknowledged(run, link.write, until));
+    .filter((link): link is OutOfTurn => link !== undefined && isAcknowledged(run, link.write, until))
+    .concat(isWhole ? afterRemoval(run, ofKey) : []);
   const distanceOf = (link: OutOfTurn) => {
     if (link.kind === 'before-arrival') return msBetween(run, link.event, link.arrival.step.event);
     return msBetween(run, 'left' in link.handover ? link.handover.left : link.handover.step.event, link.event);

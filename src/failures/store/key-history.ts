@@ -54,7 +54,7 @@ export function keyHistoryOf(trail: Trail, code: ParsedCode, story: KeyStory): H
     again,
     turn,
     twin,
-    isNews && !leftBehind ? remembered : undefined,
+    isNews && !leftBehind && link?.kind !== 'other-entry' && link?.kind !== 'too-early' ? remembered : undefined,
     next,
     leftBehind?.held,
     leftBehind && ofKey.find(({ step }) => step.event > leftBehind.transfer.left),

@@ -60,3 +60,19 @@ test.each(['K09', 'S13'])('the lost write of %s is not said to be executed twice
 test('a value that grows is shown from shortly before its first difference', async () => {
   expect(await tableOf('KA01')).toMatch(/"…(.+)" → "…\1x 0 \d y"/);
 });
+
+test.each([
+  ['K02', 'after-apply'],
+  ['K15', 'only-duplicates'],
+  ['K16', 'own-number'],
+  ['K17', 'own-entry'],
+  ['K30', 'execute'],
+  ['K13', 'at-apply'],
+  ['S03', 'move-table'],
+  ['S06', 'after-handover'],
+  ['S33', 'before-arrival'],
+])('the write of %s breaks the rule %s', async (id, rule) => {
+  const { scenario, patches } = labBug(id);
+  const bug = { solution: 'typescript', test: scenario, patches } as const;
+  expect((await explanationIn(planted(bug).folder, bug)).wrongStep.rule.split('/')[1]).toBe(rule);
+});
