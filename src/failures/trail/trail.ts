@@ -68,26 +68,15 @@ export function storedConfiguration({ run }: Trail, until: number): Request | un
   return requestsOf(run).findLast(isStored);
 }
 
-function failedOperation(run: RecordedRun, { kind, evidence, observation }: Question): Attempts | undefined {
+function failedOperation(run: RecordedRun, { kind, evidence }: Question): Attempts | undefined {
   const ofClients = evidence.filter(({ client, node }) => client !== undefined || run.isClient(node ?? -1));
   const last = ofClients.findLast(({ role }) => role !== 'before') ?? ofClients.at(-1);
   const own = attemptsOf(run).filter(({ node }) => node === (last?.client ?? last?.node));
   if (kind === 'hang') return own.find(({ end }) => end === undefined) ?? pendingOf(run)[0];
-  if (evidence.length === 0 && kind === 'wrong-value') return lastReturned(run, observation);
+  // A test judges an operation as soon as it has returned, or at its own end.
+  if (evidence.length === 0 && kind === 'wrong-value')
+    return attemptsOf(run).reduce<Attempts | undefined>((a, b) => ((b.end ?? 0) > (a?.end ?? 0) ? b : a), undefined);
   return own.find(({ end = Number.POSITIVE_INFINITY }) => end >= (last?.event ?? 0));
-}
-
-/** A test judges an operation as soon as it has returned, or at its own end. Another clerk may then read the key once more. */
-function lastReturned(run: RecordedRun, observation: Question['observation']): Attempts | undefined {
-  const done = attemptsOf(run).filter(({ end }) => end !== undefined);
-  const isCall = observation !== undefined && 'node' in observation && 'method' in observation;
-  const named = isCall
-    ? done.filter(({ node, method }) => run.name(node) === observation.node && method === observation.method)
-    : [];
-  return (named.length > 0 ? named : done).reduce<Attempts | undefined>(
-    (a, b) => (b.end! > (a?.end ?? 0) ? b : a),
-    undefined,
-  );
 }
 
 function ofKey(trail: Trail, operation: Attempts | undefined): Trail {

@@ -5,6 +5,7 @@ import { linearizability } from '../../testkit/contract/services.ts';
 import { expectLinearizable } from '../../testkit/key-value/expect-linearizable.ts';
 import { type ClerkRecords, KvClerk } from '../../testkit/key-value/kv-clerk.ts';
 import { ServiceGroup } from '../../testkit/key-value/service-group.ts';
+import { lastLearned } from '../../testkit/lab-test/explain-end.ts';
 import type { FailureDetails } from '../../testkit/lab-test/failure.ts';
 import { within } from '../../testkit/lab-test/within.ts';
 
@@ -43,6 +44,7 @@ export class KvCluster extends ServiceGroup<KvClerk, KvInput, KvOutput> {
    * tells a stale read from a lost write.
    */
   async blame(keys: readonly string[], details: FailureDetails): Promise<never> {
+    const evidence = lastLearned(this.world);
     const clerk = this.clerk();
     const readAgain = async () => {
       await clerk.put('afterwards', `at ${this.world.nowMs}`);
@@ -50,6 +52,6 @@ export class KvCluster extends ServiceGroup<KvClerk, KvInput, KvOutput> {
     };
     await within(this.world, READ_AGAIN_MS, readAgain());
     this.expectLinearizable();
-    return this.fail(linearizability, details);
+    return this.fail(linearizability, { evidence, ...details });
   }
 }
