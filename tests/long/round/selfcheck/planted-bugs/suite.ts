@@ -17,6 +17,8 @@ import { hasStoredGo } from '../../../../references.ts';
 import type { Shard } from '../../../../shard.ts';
 import { type Build, explainFailed, planted, withBuild } from '../../../failures/explain-bug.ts';
 import { EXPLAINED, IN_GLOMERS, IN_GO, IN_TYPESCRIPT, type NamedBug } from './bugs.ts';
+import { SHOWN_BY } from './shown-lemmas.ts';
+import { showsLemma } from './shows-lemma.ts';
 import { storedExplanation, storedText } from './stored-text.ts';
 
 const costsPoints = ({ run }: FinishedRun) => VERDICTS[run.status] === 'failed';
@@ -54,7 +56,7 @@ const folderOf = remembered(() => folderWith({}));
 
 /** @returns the bug's screens of `labs test` and `labs explain`. */
 function expectCaught(named: NamedBug): Promise<{ test: string; explain: string }> {
-  const [, bug] = named;
+  const [name, bug] = named;
   const { folder, faults } = planted(bug, folderOf(bug.solution));
   return withBuild(folder, bug, async (build) => {
     const results = await playUntilLoss(build);
@@ -67,6 +69,8 @@ function expectCaught(named: NamedBug): Promise<{ test: string; explain: string 
     const { full, recorded } = await explainFailed(failed, build);
     expect.soft(full?.isRefuted ?? false, 'the explanation refutes its failure').toBe(false);
     await expectNothingRefuted(failed, recorded, build);
+    for (const lemma of Object.keys(SHOWN_BY).filter((each) => SHOWN_BY[each] === name))
+      expect.soft(full && (await showsLemma(full, lemma)), `the explanation shows ${lemma}`).toBe(true);
     return { test: storedText(full, { folder, faults }), explain: storedExplanation(full) };
   });
 }
