@@ -86,7 +86,7 @@ describe.skipIf(!hasChromium('a class of 150'))('a class of 150', () => {
     expect(await page.getByRole('list', { name: 'Reviews and remarks' }).innerText()).toMatch(
       /^typo \(Díaz\) build error.*absent not handed in/s,
     );
-    expect(await page.getByRole('main').innerText()).toMatch(/without 1 excused student.*Reviews and remarks: 2\n/s);
+    expect(await page.getByRole('main').innerText()).toMatch(/without 1 excused student.*Reviews and remarks: 3\n/s);
     await expectSoundLayout(page);
     await page.getByRole('searchbox').fill('ada99');
     await expect.poll(() => students().allInnerTexts(), PATIENT).toEqual([expect.stringContaining('correct')]);
