@@ -3,6 +3,7 @@ import { groupsOf } from '../base/group-by.ts';
 import { ERROR_MAX, shownLine, shownText, TEXT_MAX } from '../base/shown-text.ts';
 import type { ComparedTest } from './base-schema.ts';
 import { type Cause, causesOf } from './causes.ts';
+import { chanceOfExcess, SIGNIFICANCE } from './chance-of-excess.ts';
 import type { ReportDocument } from './document.ts';
 import { placeText } from './place-text.ts';
 import { outcomesOf } from './test-outcome.ts';
@@ -16,7 +17,7 @@ export interface Section {
 /** In the order of a report. */
 export const AGE_TITLES: Readonly<Record<ComparedTest['age'], string>> = {
   new: 'Newly failing',
-  rare: 'Perhaps newly failing (too few failures to tell)',
+  rare: 'Perhaps newly failing (no run on the base has failed)',
   unknown: 'Failing, and could not be run on the base',
   old: 'Already failing on the base',
 };
@@ -54,6 +55,12 @@ export function countsText({ change, base, isNewlyRequired }: ComparedTest): str
   return `fails ${change.failed} of ${change.runs} ${runs}${ofBase}${isNewlyRequired ? '; newly required' : ''}`;
 }
 
+/** How close the counts of a `rare` failure come to a proof. It is rounded up, so that it never seems to reach the limit. */
+export function chanceText({ change, base }: Pick<ComparedTest, 'change' | 'base'>): string {
+  const percent = Math.ceil(1_000 * chanceOfExcess(change, base) - 1e-9) / 10;
+  return `if the base failed as often, such counts would have a chance of ${percent} %; a failure is called new at ${100 * SIGNIFICANCE} % or less`;
+}
+
 /** The compared tests that fail through a cause, the newly failing ones first. */
 export function comparedIn(cause: Cause, { base }: ReportDocument): ComparedTest[] {
   const ids = cause.severity === 'error' ? cause.outcomes.map(({ id }) => id) : [];
@@ -79,6 +86,7 @@ function failureLines(tests: readonly ComparedTest[], document: ReportDocument):
       `${firstNames(ids, 1).join(' ')} ${failure.kind === 'build' ? 'cannot be built' : countsText(test)}`,
       `  ${shownLine(`${placeText(place)}${failure.message}`, 400)}`,
       ...(place === undefined ? failure.stack.slice(0, 1).map((frame) => `  ${shownLine(frame, 400)}`) : []),
+      ...(test.age === 'rare' ? [`  ${chanceText(test)}`] : []),
       ...(test.reason === undefined
         ? []
         : [`  ${test.age === 'rare' ? 'too few runs' : 'not compared'}: ${shownLine(test.reason, 500)}`]),

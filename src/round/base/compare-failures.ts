@@ -1,6 +1,6 @@
-import { exp, log } from '../../base/portable-math.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import type { ComparedTest, RunCounts } from '../../report/base-schema.ts';
+import { chanceOfExcess, SIGNIFICANCE } from '../../report/chance-of-excess.ts';
 import type { TestReport } from '../../report/document.ts';
 import { forStudent } from '../../report/hide-tests.ts';
 import { VERDICTS } from '../../runner/verdict/points.ts';
@@ -40,9 +40,6 @@ export interface Comparison {
   /** True if some of the base's code does not build. */
   hasUnbuiltBase: boolean;
 }
-
-/** If both sides fail equally often, one look at their counts blames the change at most this often. */
-const SIGNIFICANCE = 0.01;
 
 /**
  * Runs failing tests on the base's code: first with the same seeds, and then with further ones as far as needed. One proof of a
@@ -187,25 +184,4 @@ export function failureAge(change: RunCounts, base: RunCounts): ComparedTest['ag
   if (base.runs === 0) return 'unknown';
   if (chanceOfExcess(change, base) <= SIGNIFICANCE) return 'new';
   return base.failed > 0 ? 'old' : 'rare';
-}
-
-/** The chance that at least so many of all failures fall on the change's runs: Fisher's exact test, one-sided. */
-function chanceOfExcess(change: RunCounts, base: RunCounts): number {
-  const failed = change.failed + base.failed;
-  const ways = logChoose(change.runs, change.failed) + logChoose(base.runs, base.failed);
-  let logChance = ways - logChoose(change.runs + base.runs, failed);
-  let chance = 0;
-  for (let own = change.failed; own <= Math.min(failed, change.runs); own++) {
-    chance += exp(logChance);
-    // The next term moves one failure from the base to the change.
-    const others = failed - own;
-    logChance += log(((change.runs - own) * others) / ((own + 1) * (base.runs - others + 1)));
-  }
-  return chance;
-}
-
-function logChoose(n: number, k: number): number {
-  let sum = 0;
-  for (let i = 0; i < k; i++) sum += log((n - i) / (i + 1));
-  return sum;
 }
