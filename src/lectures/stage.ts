@@ -80,7 +80,7 @@ export class Stage extends Cluster {
 
   /** Cuts the links between a node and some others. */
   isolate(node: SimNode, from: readonly SimNode[]): void {
-    this.faults.inject({ kind: 'isolate', node: node.id, from: idsOf(from) });
+    this.faults.inject({ kind: 'isolate', node: node.id, from: idsOf(from), isPartial: true });
   }
 
   /** Gives messages from one node to another a latency, in ms. Replies the other way keep theirs. */

@@ -7,11 +7,14 @@ export interface Isolate {
   node: number;
   /** The nodes that the isolated node loses contact with. */
   from: readonly number[];
+  /** True if these are only some of its peers. Its words then name them, because it still talks with the others. */
+  isPartial: boolean;
 }
 
 /** Disables the node's ends to and from others (Go: `disconnect`). */
 export const isolate: FaultKind<Isolate> = {
-  describe: ({ node }, name) => `disconnect ${name(node)}`,
+  describe: ({ node, from, isPartial }, name) =>
+    `disconnect ${name(node)}${isPartial ? ` from ${othersIn(from, node).map(name).join(', ')}` : ''}`,
   groups: ({ node }) => [[node]],
   inject({ node, from }, world) {
     for (const other of from) {
@@ -26,11 +29,14 @@ export interface Reconnect {
   node: number;
   /** The nodes that the node finds contact with again. */
   to: readonly number[];
+  /** True if it stays cut off from other peers that are connected. */
+  isPartial: boolean;
 }
 
 /** Enables the node's ends to and from others (Go: `connect`). */
 export const reconnect: FaultKind<Reconnect> = {
-  describe: ({ node }, name) => `reconnect ${name(node)}`,
+  describe: ({ node, to, isPartial }, name) =>
+    `reconnect ${name(node)}${isPartial ? ` to ${othersIn(to, node).map(name).join(', ')}` : ''}`,
   groups: ({ node }) => [[node]],
   isRepair: () => true,
   inject({ node, to }, world) {
@@ -40,6 +46,10 @@ export const reconnect: FaultKind<Reconnect> = {
     }
   },
 };
+
+function othersIn(nodes: readonly number[], node: number): number[] {
+  return nodes.filter((other) => other !== node);
+}
 
 export interface Mute {
   kind: 'mute';

@@ -156,7 +156,7 @@ function onLinks(world: World): Obstacle[] {
       text: `${ways(cut)} are lost`,
       nodes: [...new Set(cut.flat())],
       repairs: cut.flatMap(([from, to]): AnyFault[] => [
-        { kind: 'reconnect', node: from.id, to: [to.id] },
+        { kind: 'reconnect', node: from.id, to: [to.id], isPartial: true },
         { kind: 'cut', from: [from.id], to: [to.id], isCut: false },
       ]),
     },

@@ -75,7 +75,12 @@ export function networkVerbs(context: Context): Omit<Network, keyof Measuring> {
   driver.world.observers.add({
     onBoot(node) {
       if (sides.length < 2 || sides.flat().includes(node)) return;
-      cluster.faults.inject({ kind: 'isolate', node: node.id, from: idsOf(sides.slice(0, -1).flat()) });
+      cluster.faults.inject({
+        kind: 'isolate',
+        node: node.id,
+        from: idsOf(sides.slice(0, -1).flat()),
+        isPartial: true,
+      });
     },
   });
   const withClerks: Kind = (given) => {

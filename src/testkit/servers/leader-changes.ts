@@ -64,12 +64,12 @@ export class LeaderChanges {
     const term = watch.termOf(leader);
     const absent = isCrash || this.#random.chance(0.6) ? leader : this.#random.pick(group.others(leader));
     const [node, others] = [absent.id, idsOf(group.others(absent))];
-    faults.inject(isCrash ? { kind: 'crash', node } : { kind: 'isolate', node, from: others });
+    faults.inject(isCrash ? { kind: 'crash', node } : { kind: 'isolate', node, from: others, isPartial: false });
     request();
     await watch.until(() => watch.termOf(absent === leader ? group.shownLeader : absent) > term, ELECTION_MS);
     request();
     await group.sleep(this.#random.between(...REQUEST_PAUSE_MS));
-    faults.inject(isCrash ? { kind: 'restart', node } : { kind: 'reconnect', node, to: others });
+    faults.inject(isCrash ? { kind: 'restart', node } : { kind: 'reconnect', node, to: others, isPartial: false });
   }
 
   /** Waits until all servers have applied what the leader has. Another leader may know of less (Raft §5.4.2). */

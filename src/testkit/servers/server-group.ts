@@ -232,7 +232,8 @@ export class ServerGroup extends Cluster {
   limit({ node }: { node: SimNode }, reachable: readonly SimNode[]): void {
     const cutOff = this.others(...reachable);
     if (cutOff.length > 0) this.faults.inject({ kind: 'mute', node: node.id, to: idsOf(cutOff) });
-    if (reachable.length > 0) this.faults.inject({ kind: 'reconnect', node: node.id, to: idsOf(reachable) });
+    if (reachable.length > 0)
+      this.faults.inject({ kind: 'reconnect', node: node.id, to: idsOf(reachable), isPartial: cutOff.length > 0 });
   }
 }
 
