@@ -62,6 +62,14 @@ describe('the server of labs ui', () => {
     expect(await ask(`/${secret}/../package.json`)).toMatch(/^404 /);
   });
 
+  test('knows whether a tab has connected, so that a restart opens no second one', async () => {
+    expect(await server.getsPageWithin(0)).toBe(false);
+    const tab = request({ host: '127.0.0.1', port, path: `/${secret}/events` }).on('error', () => {});
+    tab.end();
+    await expect.poll(() => server.getsPageWithin(0)).toBe(true);
+    tab.destroy();
+  });
+
   test('says that a port is taken, and can listen on another then', async () => {
     const second = new PageServer(SITE);
     await expect(second.listen({ port, secret })).rejects.toThrow(`--port ${port}: another program uses this port`);

@@ -2,6 +2,7 @@ import { timingSafeEqual } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { LabsError } from '../../base/errors.ts';
 import { html } from '../pages/markup.ts';
 import { pageAsset } from '../pages/page-asset.ts';
@@ -34,6 +35,7 @@ export class PageServer {
   readonly #server: Server;
   readonly #site: Site;
   readonly #stream: StateStream;
+  readonly #firstPage = Promise.withResolvers<true>();
   #address = newAddress();
 
   constructor(site: Site) {
@@ -61,6 +63,11 @@ export class PageServer {
     return this.#address;
   }
 
+  /** Tells whether a page connects within some time, as the tab of an earlier command at this address does. */
+  getsPageWithin(ms: number): Promise<boolean> {
+    return Promise.race([this.#firstPage.promise, sleep(ms, false, { ref: false })]);
+  }
+
   async close(): Promise<void> {
     this.#server.close();
     this.#server.closeAllConnections();
@@ -75,7 +82,10 @@ export class PageServer {
     if (path === undefined) return void response.writeHead(302, { location: `/${secret}/` }).end();
     if (request.method === 'POST') return this.#act(path, request, response);
     if (request.method !== 'GET') return send(response, 405, 'text/plain', 'Expected GET or POST.\n');
-    if (path === 'events') return this.#stream.add(response);
+    if (path === 'events') {
+      this.#firstPage.resolve(true);
+      return this.#stream.add(response);
+    }
     if (path === 'page.js') return send(response, 200, 'text/javascript', pageAsset(`${this.#site.name}.js`));
     if (path === 'page.css') return send(response, 200, 'text/css', pageAsset(`${this.#site.name}.css`));
     const page = path === '' ? outerPage(this.#site.title) : await this.#site.page(path, whileOpen(response));
@@ -162,7 +172,7 @@ class StateStream {
   }
 
   add(page: ServerResponse): void {
-    page.writeHead(200, { 'content-type': 'text/event-stream' }).write('retry: 500\n\n');
+    page.writeHead(200, { 'content-type': 'text/event-stream' });
     this.#pages.set(page, new Map());
     page.on('close', () => this.#pages.delete(page));
     this.#send();

@@ -88,6 +88,7 @@ export function Student({ server, student, test, keys }: Props) {
       ) : (
         <RunFrame
           path={answer.page}
+          answer={answer}
           title="The failed run"
           keys={keys}
           head="failure"

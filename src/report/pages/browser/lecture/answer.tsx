@@ -91,6 +91,7 @@ export function Answer({ server, question, usual, guess, onBack, onNext }: Props
         {hasEvents && events !== undefined ? (
           <RunFrame
             path={events.answer}
+            answer={events}
             title="Every event"
             keys={keys}
             head="none"

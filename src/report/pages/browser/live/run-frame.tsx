@@ -5,6 +5,8 @@ import { type Keys, useKeys } from './use-keys.ts';
 interface Props {
   /** Path of the run's page. */
   path: string;
+  /** The server's answer that has named the path. After another one, a page that has not been drawn is loaded again. */
+  answer: object;
   title: string;
   /** The keys of the outer page that work in the frame, too. */
   keys: Keys;
@@ -14,10 +16,16 @@ interface Props {
 }
 
 /** The page of a run in a frame. The run before stays in view until the next one has been drawn. */
-export function RunFrame({ path, title, keys, head, onDrawn }: Props) {
+export function RunFrame({ path, answer, title, keys, head, onDrawn }: Props) {
   const box = useRef<HTMLDivElement>(null);
   const [drawn, setDrawn] = useState<RunControl>();
+  const lastPath = useRef<string>(undefined);
   useKeys(keys, drawn?.window ?? null);
+  useLayoutEffect(() => {
+    // The page has not loaded if the server was stopped meanwhile. A new server knows the path only once it has named it.
+    if (lastPath.current === path) box.current?.querySelector('iframe:not(.drawn)')?.setAttribute('src', path);
+    lastPath.current = path;
+  }, [path, answer]);
   useLayoutEffect(() => {
     if (drawn !== undefined) drawn.window.document.body.dataset.head = head;
   }, [drawn, head]);

@@ -1,5 +1,6 @@
-import { signal } from '@preact/signals';
+import { batch, signal } from '@preact/signals';
 import { useEffect, useState } from 'preact/hooks';
+import { followSharedStream } from './shared-stream.ts';
 
 type RequestOf<Action> = Action extends (request: infer Request) => unknown ? Request : never;
 type AnswerOf<Action> = Action extends (request: never) => infer Answer ? Answer : never;
@@ -14,36 +15,26 @@ export interface Asked<Request, Answer> {
 }
 
 const OFFLINE = 'labs ui has stopped. Start it again in the terminal. If it prints another address, open that one.';
-const RETRY_MS = 1_000;
 
 /** The page's end of the connection to `labs ui`. While there is none, a notice stands above the whole page. */
 export class Server<State, Actions> {
   /** Undefined until the first message. */
   readonly state = signal<State | undefined>(undefined);
-  readonly #connections = signal(0);
+  readonly #connection = signal<string | undefined>(undefined);
   readonly #notice = Object.assign(document.createElement('p'), { id: 'offline', role: 'alert', textContent: OFFLINE });
 
   constructor() {
-    this.#connect();
-  }
-
-  #connect(): void {
-    const source = new EventSource('events');
-    let known = {};
-    source.onopen = () => {
-      known = {};
-      this.#connections.value++;
+    followSharedStream((heard) => {
+      if (heard === undefined) {
+        if (!this.#notice.isConnected) document.body.prepend(this.#notice);
+        return;
+      }
       this.#notice.remove();
-    };
-    source.onerror = () => {
-      if (!this.#notice.isConnected) document.body.prepend(this.#notice);
-      // A browser gives up for good once another server has answered on this port.
-      if (source.readyState === source.CLOSED) setTimeout(() => this.#connect(), RETRY_MS);
-    };
-    source.onmessage = ({ data }) => {
-      known = { ...known, ...JSON.parse(data) };
-      this.state.value = known as State;
-    };
+      batch(() => {
+        this.#connection.value = heard.connection;
+        this.state.value = heard.state as State;
+      });
+    });
   }
 
   /** @throws Error with the server's words when it refuses. */
@@ -77,7 +68,7 @@ export class Server<State, Actions> {
     version?: unknown,
   ): Asked<RequestOf<Actions[Name]>, AnswerOf<Actions[Name]>> {
     type Known = Partial<Asked<RequestOf<Actions[Name]>, AnswerOf<Actions[Name]>>> & { key?: string };
-    const key = JSON.stringify({ request, version, connection: this.#connections.value });
+    const key = JSON.stringify({ request, version, connection: this.#connection.value });
     const [known, setKnown] = useState<Known>({});
     useEffect(() => {
       if (request === undefined) return undefined;

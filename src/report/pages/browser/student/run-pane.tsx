@@ -62,7 +62,7 @@ export function RunPane({
       <RunBar page={page} title={title} replay={own.answer?.replay ?? shrunk?.command}>
         <Tabs page={page} views={{ ...views }} />
       </RunBar>
-      {build === undefined ? <Problems problems={status.problems} /> : null}
+      <Problems problems={status.problems} />
       {build !== undefined && own.error !== undefined && isSame(own.last?.request, shown.request) ? (
         <p class="warning">
           <WithCode text={capital(own.error)} />
@@ -156,6 +156,7 @@ function Run({ page, tab, asked: { answer, last, error }, printed, onDrawn }: Ru
       ) : (
         <RunFrame
           path={printed ?? path}
+          answer={last.answer}
           title={`The run: ${tab.label}`}
           keys={pageKeys(page)}
           head={page.beside === undefined ? 'failure' : 'none'}
