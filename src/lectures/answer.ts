@@ -27,6 +27,8 @@ export interface Asked {
 }
 
 export function answerOf({ name, question, ruleOff }: Asked, seen: string, isRuleOff: boolean): Answer {
-  const args = isRuleOff && !isAnsweredWithoutRule(question) ? `${name} --without-rule` : name;
+  // The command alone tells only the outcome of a “what if” with its rule.
+  const otherRun = isRuleOff ? '--without-rule' : '--ask';
+  const args = isRuleOff === isAnsweredWithoutRule(question) ? name : `${name} ${otherRun}`;
   return { seen, isRuleOff, rule: ruleOff.rule, bug: isRuleOff ? ruleOff.bug : undefined, args };
 }

@@ -14,13 +14,17 @@ export interface SeenRun {
   code: CodeOfRun;
 }
 
+export function dataIn(page: string): RunPageData {
+  const [, packed = ''] = /id="data">([^<]*)</.exec(page) ?? [];
+  return JSON.parse(gunzipSync(Buffer.from(packed, 'base64')).toString());
+}
+
 /** The data in the page that `labs explain` writes of a run that passes. */
 export async function pageDataOf(token: string, cwd: string, env: Record<string, string> = {}): Promise<SeenRun> {
   const file = join(folderWith({}), 'run.html');
   const { exitCode, stdout, stderr } = await labs(['explain', token, '--html', file], { cwd, env });
   expect(exitCode, stdout + stderr).toBe(0);
-  const [, packed = ''] = /id="data">([^<]*)</.exec(readFileSync(file, 'utf8')) ?? [];
-  const { record, code }: RunPageData = JSON.parse(gunzipSync(Buffer.from(packed, 'base64')).toString());
+  const { record, code } = dataIn(readFileSync(file, 'utf8'));
   return { record, code: new CodeOfRun(known(code, 'code of the run'), record) };
 }
 

@@ -112,7 +112,7 @@ async function playerOf(
   if (html !== undefined) {
     const { renderRunPage } = await import('../../report/pages/render-run-page.ts');
     const isRuleOff = showsRuleOff(question, options);
-    writeOutput(html, renderRunPage(pageOf(asked, isRuleOff ? broken : kept, isRuleOff)));
+    writeOutput(html, renderRunPage(pageOf(asked, [kept, broken], isRuleOff)));
   }
   return async (isRuleOff) => {
     const scenes = showsRuns ? sideBySide(question, kept.scene, broken.scene) : undefined;

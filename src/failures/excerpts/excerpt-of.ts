@@ -73,6 +73,7 @@ export function excerptOf(
     ...(lead && { lead: shownLine(lead, SENTENCE_CHARS_MAX) }),
     file: files.shownPathOf(file),
     line,
+    ...(main && { event: main.step.event }),
     ...(name && { function: shownLine(name, 60) }),
     lines,
     ...(context && { context: shownLine(context, SENTENCE_CHARS_MAX) }),

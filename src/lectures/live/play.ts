@@ -32,8 +32,8 @@ export async function playBoth(request: PlayRequest): Promise<Played> {
 /** Plays a question, and renders the page with every event of the run. */
 export async function eventsPage(request: PlayRequest, isRuleOff: boolean): Promise<string> {
   const [question, ruleOff] = await questionOf(request);
-  const recorded = await recordQuestion(question, isRuleOff ? ruleOff : undefined);
-  return renderRunPage(pageOf({ name: request.name, question, ruleOff }, recorded, isRuleOff));
+  const runs = [await recordQuestion(question), await recordQuestion(question, ruleOff)] as const;
+  return renderRunPage(pageOf({ name: request.name, question, ruleOff }, runs, isRuleOff));
 }
 
 let bugs: ReturnType<typeof loadSystemBugs> | undefined;

@@ -5,7 +5,7 @@ import { type Lane, type Row, type Scene, wordsOf } from '../scene/scene.ts';
 import { CHAR_WIDTH, charsIn, cut, LINE_HEIGHT, ROW_HEIGHT, WIDTH, wrapped } from './geometry.ts';
 
 /** A picture with few rows spreads them over this height, but no further apart than {@link PITCH_MAX}. */
-const HEIGHT = 520;
+const HEIGHT = 480;
 const PITCH_MAX = 36;
 const TEXT_CHARS_MAX = charsIn(WIDTH - 12);
 

@@ -57,8 +57,9 @@ class SceneReader {
   }
 
   #add({ event, atMs }: { event: number; atMs: number }, row: Omit<Row, 'atMs'> | undefined): void {
-    if (row !== undefined && this.#isWanted(row.text))
-      this.#rows.push({ event, row: { ...row, atMs: Math.max(0, atMs - this.#stage.beginning.atMs) } });
+    if (row === undefined || !this.#isWanted(row.text)) return;
+    const step = row.kind === 'note' || row.kind === 'fault' ? {} : { event };
+    this.#rows.push({ event, row: { ...step, ...row, atMs: Math.max(0, atMs - this.#stage.beginning.atMs) } });
   }
 
   #isWanted(text: string): boolean {
@@ -91,6 +92,7 @@ class SceneReader {
     if (arrival !== undefined)
       this.#add(arrival.fate === undefined ? this.#beforeCrash(step) : step, {
         ...arrival,
+        event: step.event,
         ...(change !== '' && { change }),
       });
     else if (change !== '') this.#add(step, { kind: 'state', lane, text: change });

@@ -21,6 +21,8 @@ export interface Row {
   text: string;
   /** Virtual time since the end of the set-up. A message has its row when it arrives, if it does. */
   atMs: number;
+  /** The step in the run's record. Absent for a note and a fault. */
+  event?: number;
   /** Name of the lane, for a message that of its sender. Absent for a row that concerns several lanes. */
   lane?: string;
   to?: string;

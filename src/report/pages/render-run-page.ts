@@ -7,14 +7,12 @@ import type { KvOperation } from '../../checker/kv-history.ts';
 import { explainRun, type FullExplanation } from '../../failures/explain/explain-run.ts';
 import { type Diagnosis, ExplainedEvents } from '../../failures/explain/explained-events.ts';
 import type { HintLevel } from '../../failures/explain/hint-for.ts';
-import { besideStall } from '../../failures/explain/stall-of.ts';
 import { namedIn } from '../../failures/obligations/key-event.ts';
 import { parseOwnCode } from '../../failures/own-code/parsed-code.ts';
 import { SourceFiles, type SourceVersion } from '../../failures/own-code/source-files.ts';
 import { type Operation, operationsOf } from '../../failures/record/operations.ts';
 import { keyOf } from '../../failures/record/writes.ts';
-import { type ShownCode, shownCode } from '../../failures/root-cause/shown-code.ts';
-import { GUESSES_MAX } from '../../failures/slice/suspect.ts';
+import { type ShownCode, shownCode, subjectsIn } from '../../failures/root-cause/shown-code.ts';
 import { placesIn, type SourcePlace, type StackMap } from '../../runner/submission/stack-map.ts';
 import { type Json, RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
@@ -33,6 +31,8 @@ const SHORT_CODE_ROWS = 6;
 const WAIT_CHARS_MAX = 400;
 
 export interface ExplainedRun extends Pick<RunPageData, 'answer' | 'beginMs' | 'editorFolder'> {
+  /** The explanation of this record, if the caller has it already. */
+  full?: FullExplanation | undefined;
   /** The code with the values that a replay has read. Absent: it has only those of the record. */
   shown?: ShownCode | undefined;
   /** The token for `labs replay`. */
@@ -60,7 +60,7 @@ export function renderRunPage(explained: ExplainedRun): string {
   const files = new SourceFiles(submission.folder, submission.texts);
   const search = () => explainRun(record, failure, { submission, map }, { hints: explained.hints });
   // A submission can send anything, and its run still gets a page.
-  const full = explained.isUnexplained ? undefined : orElse(search, undefined);
+  const full = explained.isUnexplained ? undefined : (explained.full ?? orElse(search, undefined));
   const run = full?.explanation.run ?? new RecordedRun(record);
   const code =
     full?.code?.code ?? (record.code && orElse(() => parseOwnCode(record.code!, map, files).code, undefined));
@@ -68,7 +68,6 @@ export function renderRunPage(explained: ExplainedRun): string {
     failure && (full?.explanation ?? new ExplainedEvents(run, checkersDiagnosis(run, shownFailure(failure))));
   const shown = failure ? (explained.shown ?? orElse(() => shownCode(failure, files, full), undefined)) : undefined;
   const cause = shown?.cause;
-  const [firstExcerpt] = shown?.excerpts ?? [];
   const headline = failure?.message ?? `passed: ${title}`;
   const [proved] = framesAt(cause?.place ? [cause.place] : [], submission.folder, files);
   const hasHint = failure !== null && (explained.hints ?? 'off') !== 'off';
@@ -99,7 +98,7 @@ export function renderRunPage(explained: ExplainedRun): string {
         )
       : undefined,
     ...shownFindings(run, full, { cause, files }),
-    firstGuess: firstExcerpt?.certainty === 'guess' ? { file: firstExcerpt.file, line: firstExcerpt.line } : undefined,
+    key: full?.store?.trail.key,
     errorFrames: framesAt(placesIn(stack), submission.folder, files),
   };
   const body = html`<div id="page"><header class="head">
@@ -115,17 +114,26 @@ ${plainVerdict(data)}
 function plainVerdict({ answer, failure }: RunPageData): Markup | undefined {
   if (answer !== undefined) {
     const figure = answer.figure.length === 0 ? undefined : html`<pre>${answer.figure.join('\n')}</pre>`;
-    return html`<p>Answer: ${answer.seen}</p>${figure}`;
+    return html`<p>${answer.premise.join(': ')}</p><p>Answer: ${answer.seen}</p>${figure}`;
   }
   return failure === null ? undefined : html`<p>Expected: ${failure.expected}</p><p>Actual: ${failure.actual}</p>`;
 }
 
 export function quotedOnPage(code: ShownCode | undefined): QuotedOnPage {
-  if (code === undefined) return { text: '', shortText: '', guesses: [] };
+  if (code === undefined) return { text: '', shortText: '', guesses: [], subjects: [] };
   return {
     text: codeText(code),
     shortText: codeText(code, undefined, SHORT_CODE_ROWS + 2 * (code.table?.rows.length ?? 0)),
     guesses: code.guesses,
+    subjects: [
+      ...code.excerpts.map((excerpt) => ({
+        file: excerpt.file,
+        lines: [...new Set([excerpt, ...subjectsIn([excerpt])].map(({ line }) => line))],
+        event: excerpt.event,
+        isGuess: excerpt.certainty === 'guess',
+      })),
+      ...code.guesses.map(({ file, line, event }) => ({ file, lines: [line], event, isGuess: true })),
+    ],
   };
 }
 
@@ -172,7 +180,7 @@ function shownFindings(
   run: RecordedRun,
   full: FullExplanation | undefined,
   { cause, files }: { cause: RootCause | undefined; files: SourceFiles },
-): Pick<RunPageData, 'waits' | 'lastMoments' | 'history' | 'suspects'> {
+): Pick<RunPageData, 'waits' | 'lastMoments' | 'history'> {
   const shown = (text: string) => shownLine(text, WAIT_CHARS_MAX);
   const { waits = [], history } = full ?? {};
   const { stall = [], lastMoments = [] } = cause ?? {};
@@ -185,11 +193,6 @@ function shownFindings(
       subject: shown(history.subject),
       rows: history.rows.map((row) => ({ ...row, text: shown(row.text) })),
     },
-    suspects: besideStall(full?.suspects.slice(0, GUESSES_MAX) ?? [], full?.stall).map(({ file, line, event }) => ({
-      file,
-      line,
-      event,
-    })),
   };
 }
 

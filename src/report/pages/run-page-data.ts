@@ -1,6 +1,6 @@
 import type { Diagnosis } from '../../failures/explain/explained-events.ts';
 import type { OwnCode } from '../../failures/own-code/code-of-run.ts';
-import type { Guess, Suspect } from '../../failures/slice/suspect.ts';
+import type { Guess } from '../../failures/slice/suspect.ts';
 import type { History } from '../../failures/trail/history.ts';
 import type { RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { LastMoment, StallFact } from '../../testkit/lab-test/root-cause.ts';
@@ -8,8 +8,7 @@ import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 
 /** The data for the script of a run's page. This file imports only types, because the page's maker and its script use it. */
 export interface RunPageData {
-  /** For a lecture's question: what this run answers, and the lines that belong on the blackboard. */
-  answer?: { seen: string; figure: readonly string[] } | undefined;
+  answer?: LectureAnswer | undefined;
   /** The token for `labs replay`. */
   token: string;
   /** The title of the test. */
@@ -39,12 +38,22 @@ export interface RunPageData {
   /** As far as the course shows hints. `labs ui` has it outside of the run's page. */
   hint?: string | undefined;
   history?: History | undefined;
-  /** The likeliest lines behind the failure. A step opens at such a line. */
-  suspects: readonly Pick<Suspect, 'file' | 'line' | 'event'>[];
-  /** The line that every report guesses first. It may be the caller of the likeliest one. */
-  firstGuess?: Pick<Suspect, 'file' | 'line'> | undefined;
+  /** The key that the failure of a store is about. */
+  key?: string | undefined;
   /** Calls in the student's code that led to the error that ended the run; empty for any other failure. */
   errorFrames: readonly Frame[];
+}
+
+/** What a run says to a lecture's question. */
+export interface LectureAnswer {
+  seen: string;
+  /** Says whether the run has the rule, and then the rule, or what the system does instead. */
+  premise: readonly [name: string, text: string];
+  /** The lines that belong on the blackboard. */
+  figure: readonly string[];
+  /** The steps that the question's picture has, and the one that it marks. */
+  events: readonly number[];
+  decidingEvent: number | undefined;
 }
 
 /** The excerpts of a failure as every report draws them, and further guesses. */
@@ -53,6 +62,17 @@ export interface QuotedOnPage {
   /** Only the most important rows, which leave room for the diagram. */
   shortText: string;
   guesses: readonly Guess[];
+  /** The lines that these are about, in the same order. A step opens at the first of them that it has run. */
+  subjects: readonly Subject[];
+}
+
+export interface Subject {
+  file: string;
+  /** The main one comes first. */
+  lines: readonly number[];
+  /** Absent if no execution of the line is known. */
+  event: number | undefined;
+  isGuess: boolean;
 }
 
 /** A call in the student's code. */

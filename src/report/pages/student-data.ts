@@ -126,7 +126,7 @@ export interface CauseView {
   rows: readonly (readonly [name: string, text: string])[];
   /** `fails 2 tests`; undefined for a warning. */
   reach: string | undefined;
-  /** The run that shows it. A failure that a stricter check hides has a variation without that check. */
+  /** The run that shows it. It has a variation if it was shrunk, or if a stricter check hides the failure. */
   plannedRun: RunRequest;
 }
 

@@ -1,6 +1,8 @@
 import type { Explainer } from '../../failures/root-cause/explainer.ts';
+import { hasExtraTests } from '../../labs/courses/course.ts';
 import type { Cause } from '../../report/causes.ts';
-import type { ReportDocument } from '../../report/document.ts';
+import type { ReportDocument, RunContext } from '../../report/document.ts';
+import { gradedPart } from '../../report/graded-part.ts';
 import type { LoadedConfig } from '../../runner/config/load-config.ts';
 import type { ReplayContext } from '../../runner/execution/replay-line.ts';
 import type { ResultCache } from '../../runner/execution/result-cache.ts';
@@ -11,6 +13,7 @@ import type { PlannedRun } from '../../runner/verdict/run-result.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import type { LabTest } from '../../testkit/lab-test/lab-test.ts';
 import type { NotBegun } from '../plan/not-begun.ts';
+import type { LabBuild } from './lab-build.ts';
 
 /** The code and the tests that a student's page is about, as the command line and the config choose them. */
 export interface Project {
@@ -36,7 +39,21 @@ export interface Project {
   /** Hears what the page shows, once that is a failure or the end of all runs. */
   onReport?(document: ReportDocument, causes: readonly Cause[]): void;
   /** Makes an explainer that shares its work with the other commands. */
-  explainerOf(submission: LoadedSubmission): Explainer;
+  explainerOf(build: LabBuild, signal: AbortSignal): Explainer;
   /** Builds the lab of a test. @throws LabsError when it does not build. */
   load(test: LabTest, probed?: readonly ProbedFile[], signal?: AbortSignal): Promise<LoadedSubmission>;
+}
+
+/** What a report needs besides the results. */
+export function contextOf({ config, replay }: Project): RunContext {
+  return {
+    course: {
+      parts: config.course.parts.map(({ id }) => gradedPart(id, config)),
+      rule: config.grade.rule,
+      hints: config.hints === 'off' ? 'off' : 'rule',
+      hasVerdicts: hasExtraTests(config.course),
+    },
+    submission: '',
+    replay,
+  };
 }

@@ -20,6 +20,7 @@ import {
 } from '../../runner/verdict/run-result.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { isSearch, type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
+import { wantsExplanation } from '../explain-round.ts';
 import type { NotBegun } from '../plan/not-begun.ts';
 import type { LabBuild } from './lab-build.ts';
 
@@ -65,10 +66,13 @@ export interface Slot {
   seeksRaces?: boolean;
   /** Was the seed added on the page, or are goroutines held in its run? Then it counts for no points. */
   isExtra: boolean;
-  /** The last run, and the code that it ran. It stays until there is a newer one, so that a save does not clear the score. */
-  run?: RunResult;
-  code?: string;
-  work?: number;
+  /** The last run. It stays until there is a newer one, so that a save does not clear the score. */
+  run?: RunResult | undefined;
+  /** The `code` of the build that it ran, or that build's `id` if the run names lines: a comment changes no verdict, but moves lines. */
+  code?: string | undefined;
+  /** The same run as a report shows it, once its causes were sought. It may have been shrunk. */
+  explained?: FinishedRun | undefined;
+  work?: number | undefined;
   /** Present if the scheduler leaves the run out. */
   skipReason?: SkipReason | undefined;
 }
@@ -86,7 +90,7 @@ export class ResultGrid {
   focus: RunName | null = null;
   /** Parts that the student has asked for. They wait for no other part. */
   readonly #chosen: Set<string>;
-  readonly #verdicts = new LruCache<{ run: RunResult; work: number }>(VERDICTS_MAX);
+  readonly #verdicts = new LruCache<Pick<Slot, 'run' | 'code' | 'work' | 'explained'>>(VERDICTS_MAX);
   readonly #rules: ScheduleRules;
   readonly #rowsById = new Map<string, Row>();
   readonly #slots = new Map<PlannedRun, Slot>();
@@ -133,21 +137,31 @@ export class ResultGrid {
     lab.problem = undefined;
     let restored = 0;
     const slots = [...this.#slots.values(), ...this.rows.flatMap(({ unplanned }) => unplanned)];
-    for (const slot of slots.filter(({ row, code }) => row.lab === lab && code !== build.code)) {
-      const kept = this.#verdicts.get(keyOf(slot, build));
+    for (const slot of slots.filter((each) => each.row.lab === lab && !isOf(each, build))) {
+      const kept = this.#verdicts.get(keyOf(slot, build.id)) ?? this.#verdicts.get(keyOf(slot, build.code));
       if (kept === undefined) continue;
-      this.note(slot, build, kept.run, kept.work);
+      Object.assign(slot, kept);
       restored++;
     }
     return restored;
   }
 
-  /** @param work absent for a run that was repeated with a record, or has got its cause. */
+  /** @param work absent for a run that was repeated with a record. */
   note(slot: Slot, build: LabBuild, run: RunResult, work?: number): void {
-    slot.work = work ?? (slot.code === build.code ? slot.work : undefined) ?? run.events;
-    slot.run = { ...run, losses: [], holds: [], faults: [], nodes: [] };
-    slot.code = build.code;
-    this.#verdicts.set(keyOf(slot, build), { run: slot.run, work: slot.work });
+    const isKnown = isOf(slot, build);
+    slot.work = work ?? (isKnown ? slot.work : undefined) ?? run.events;
+    slot.explained = isKnown && slot.run?.status === run.status ? slot.explained : undefined;
+    // Faults are many, and only an explanation needs them.
+    slot.run = wantsExplanation({ run }) ? run : { ...run, losses: [], holds: [], faults: [], nodes: [] };
+    slot.code = wantsExplanation({ run }) ? build.id : build.code;
+    this.#keep(slot);
+  }
+
+  /** Gives a slot the explanation of a build's run, unless a save has brought a newer run meanwhile. */
+  noteExplained(slot: Slot, build: LabBuild, explained: FinishedRun): void {
+    if (!isOf(slot, build)) return;
+    slot.explained = explained;
+    this.#keep(slot);
   }
 
   /**
@@ -242,6 +256,11 @@ export class ResultGrid {
     this.#schedule = { ...current, rows };
   }
 
+  #keep(slot: Slot): void {
+    const { run, code, work, explained } = slot;
+    this.#verdicts.set(keyOf(slot, code), { run, code, work, explained });
+  }
+
   #slotOf(plannedRun: PlannedRun): Slot {
     const kept = this.#slots.get(plannedRun);
     if (kept !== undefined) return kept;
@@ -277,8 +296,13 @@ export function comesFirst(row: Row): boolean {
 }
 
 /** Is the slot's verdict about today's code? */
-export function isCurrent({ code, row: { lab } }: Slot): boolean {
-  return code !== undefined && code === lab.build?.code && lab.problem === undefined;
+export function isCurrent(slot: Slot): boolean {
+  const { build, problem } = slot.row.lab;
+  return build !== undefined && isOf(slot, build) && problem === undefined;
+}
+
+function isOf({ code }: Slot, build: LabBuild): boolean {
+  return code === build.code || code === build.id;
 }
 
 export function hasFailed({ run }: Slot): boolean {
@@ -301,11 +325,17 @@ export function plannedRunOf({
   return { ...first, seed, ...(variation && { variation }), seeksRaces, stopsRepeats: true };
 }
 
-/** Undefined unless the slot has a run of today's code. */
-function resultOf(slot: Slot, plannedRun = plannedRunOf(slot)): FinishedRun | undefined {
-  return slot.run && isCurrent(slot) ? { plannedRun, run: slot.run, work: slot.work ?? 0 } : undefined;
+/** A slot's run for a report. A further seed counts as one that the scheduler has added. */
+export function resultOfSlot(slot: Slot, run: RunResult): FinishedRun {
+  return { plannedRun: { ...plannedRunOf(slot), ...(slot.isExtra && { isAdded: true }) }, run };
 }
 
-function keyOf({ row, seed, variation }: Slot, { code }: LabBuild): string {
+/** Undefined unless the slot has a run of today's code. */
+function resultOf(slot: Slot, plannedRun = plannedRunOf(slot)): FinishedRun | undefined {
+  const { run, explained, work = 0 } = slot;
+  return run && isCurrent(slot) ? { plannedRun, run: explained?.run ?? run, work } : undefined;
+}
+
+function keyOf({ row, seed, variation }: Slot, code: string | undefined): string {
   return `${code} ${row.test.name} ${seed} ${JSON.stringify(variation)}`;
 }

@@ -1,7 +1,8 @@
+import { isDeepStrictEqual } from 'node:util';
 import { LabsError } from '../../base/errors.ts';
 import { findReference, referencePath } from '../../base/reference-path.ts';
 import { type Divergence, divergenceOf } from '../../failures/diff/divergence.ts';
-import { explainRun } from '../../failures/explain/explain-run.ts';
+import { explainRun, type FullExplanation, type Sources } from '../../failures/explain/explain-run.ts';
 import { hintsFor } from '../../failures/explain/hint-for.ts';
 import { SourceFiles } from '../../failures/own-code/source-files.ts';
 import { parsePrint } from '../../failures/prints/probe-plan.ts';
@@ -17,7 +18,7 @@ import { kindOf } from '../../harness/faults/registry.ts';
 import type { Variation } from '../../harness/variation.ts';
 import { findSubmission } from '../../languages/find-submission.ts';
 import { asidesOf } from '../../report/asides.ts';
-import { type ExplainedRun, quotedOnPage, renderRunPage } from '../../report/pages/render-run-page.ts';
+import { quotedOnPage, renderRunPage } from '../../report/pages/render-run-page.ts';
 import type { QuotedOnPage } from '../../report/pages/run-page-data.ts';
 import type { PrintedView, RunRequest, RunView, Tab } from '../../report/pages/student-data.ts';
 import { keyOf, LruCache } from '../../report/server/lru-cache.ts';
@@ -35,6 +36,7 @@ import { hintText, verified, worded } from '../../testkit/lab-test/worded.ts';
 import { type Caveat, caveatOf } from './caveat.ts';
 import { type LabBuild, labBuild } from './lab-build.ts';
 import { editorLink, linked } from './problem.ts';
+import type { Project } from './project.ts';
 import { isCurrent, plannedRunOf, type Row } from './result-grid.ts';
 import type { Tester } from './tester.ts';
 
@@ -51,6 +53,8 @@ interface Recorded {
   run: RunResult;
   record: RunRecord | undefined;
   caveat: Caveat | undefined;
+  /** Its explanation, once somebody has asked for it. */
+  full?: FullExplanation | undefined;
   /** The quoted lines with their local variables, once somebody has asked for those. */
   locals?: ShownCode | undefined;
 }
@@ -112,19 +116,20 @@ export class RunQueries {
   async page(path: string, signal: AbortSignal): Promise<string | undefined> {
     const recorded = this.#records.get(path) ?? (await this.#recipes.get(path)?.(signal));
     if (recorded?.record === undefined) return undefined;
-    const { plannedRun, run, record, build, isReference } = recorded;
+    const { plannedRun, run, record } = recorded;
     const { project } = this.#tester;
-    const { folder } = isReference ? build.submission : project;
+    const sources = sourcesOf(recorded, project);
     return renderRunPage({
       token: tokenOf(plannedRun),
       title: plannedRun.test.title,
       failure: shownFailure(run),
       record,
-      ...sourcesOf(recorded, folder),
+      ...sources,
       // The pane around the page has the hint.
       ...(project.config.hints === 'off' && { hints: 'off' }),
+      full: run.failure ? this.#explanationOf(recorded) : undefined,
       shown: recorded.locals,
-      editorFolder: editorLink(project.editor, folder),
+      editorFolder: editorLink(project.editor, sources.submission.folder),
     });
   }
 
@@ -166,7 +171,14 @@ export class RunQueries {
     const path = `run/${keyOf(first.path, texts)}`;
     this.#recipes.set(path, (later) => this.print(request, texts, later).then(() => this.#records.get(path)));
     const { run, record, ...view } = await withPrints(prints, this.#replayOf(first, signal));
-    this.#records.set(path, { ...first, path, run, record, locals: view.isAligned ? first.locals : undefined });
+    this.#records.set(path, {
+      ...first,
+      path,
+      run,
+      record,
+      full: undefined,
+      locals: view.isAligned ? first.locals : undefined,
+    });
     return { ...view, page: path };
   }
 
@@ -176,15 +188,24 @@ export class RunQueries {
     const { run, record, build } = recorded;
     if (record === undefined || request.code !== undefined) return undefined;
     if (recorded.locals !== undefined) return quotedOnPage(recorded.locals);
-    const { folder, config } = this.#tester.project;
+    const { folder } = this.#tester.project;
     const failure = shownFailure(run);
-    const full = explainRun(record, failure, sourcesOf(recorded, folder), { hints: config.hints });
+    const full = this.#explanationOf(recorded);
     if (full === undefined || failure === null) return undefined;
     const files = new SourceFiles(folder, build.texts);
     recorded.locals = await withValues(full, this.#replayOf(recorded, signal), (valuesAt) =>
       shownCode(failure, files, full, { valuesAt }),
     );
     return recorded.locals && quotedOnPage(recorded.locals);
+  }
+
+  /** The page, its hint and its local variables all come from this one explanation. */
+  #explanationOf(recorded: Recorded): FullExplanation | undefined {
+    const { run, record } = recorded;
+    const { project } = this.#tester;
+    const { hints } = project.config;
+    recorded.full ??= record && explainRun(record, shownFailure(run), sourcesOf(recorded, project), { hints });
+    return recorded.full;
   }
 
   #replayOf({ plannedRun, build, run, record }: Recorded, signal: AbortSignal): Replay {
@@ -237,7 +258,9 @@ export class RunQueries {
       );
       if (slot !== undefined && !isChanged && build === row.lab.build) this.#tester.grid.note(slot, build, run);
       const runReference = async () => (await this.#referenceTrial(plannedRun, signal))?.({});
-      const isWhatIf = Object.keys(variation).some((name) => name !== 'checks');
+      // The smaller run that a report shows is no experiment of the student's.
+      const isReported = isDeepStrictEqual(whole, slot?.explained?.plannedRun.variation);
+      const isWhatIf = !isReported && Object.keys(variation).some((name) => name !== 'checks');
       const caveat = whole && isWhatIf ? await caveatOf(run, whole, runReference) : undefined;
       return this.#records.set(path, {
         path,
@@ -253,12 +276,11 @@ export class RunQueries {
 
   /** The hint that `labs test` gives. It follows from the explanation of the run, and from the verdicts of the other tests. */
   #hintOf(recorded: Recorded): string {
-    const { plannedRun, run, record } = recorded;
+    const { plannedRun, run } = recorded;
     const { failure } = run;
     if (failure === null) return '';
     const { grid, project } = this.#tester;
-    const full = record && explainRun(record, failure, sourcesOf(recorded, project.folder));
-    const hint = full?.hint.text ?? failure.hint;
+    const hint = this.#explanationOf(recorded)?.hint.text ?? failure.hint;
     const results = grid.rows.flatMap(({ slots }) =>
       slots.flatMap((slot) =>
         slot.run !== undefined && isCurrent(slot) ? [{ plannedRun: plannedRunOf(slot), run: slot.run }] : [],
@@ -287,7 +309,8 @@ export class RunQueries {
   }
 }
 
-function sourcesOf({ plannedRun, build }: Recorded, folder: string): Pick<ExplainedRun, 'submission' | 'map'> {
+function sourcesOf({ plannedRun, build, isReference }: Recorded, project: Project): Sources {
+  const { folder } = isReference ? build.submission : project;
   return { submission: { folder, texts: build.texts }, map: build.submission.sourceMap(plannedRun.test.entry.name) };
 }
 

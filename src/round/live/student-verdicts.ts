@@ -1,18 +1,16 @@
 import { basename, resolve } from 'node:path';
-import { hasExtraTests } from '../../labs/courses/course.ts';
 import { asideLines } from '../../report/asides.ts';
 import { causeRows, reachOf } from '../../report/cause-text.ts';
 import { type Cause, causesOf, labelOf, sentenceOf } from '../../report/causes.ts';
 import { makeDocument, type ReportDocument, type TestReport } from '../../report/document.ts';
-import { gradedPart } from '../../report/graded-part.ts';
 import { judge } from '../../report/judgement.ts';
-import type { CauseView, Status, TestView } from '../../report/pages/student-data.ts';
+import type { CauseView, RunRequest, Status, TestView } from '../../report/pages/student-data.ts';
 import { codeIn, codeText } from '../../report/quoted-code.ts';
 import { type VerdictLine, verdictLines } from '../../report/verdict-lines.ts';
 import { type FinishedRun, isFurtherSearch, isPending, skippedResult } from '../../runner/verdict/run-result.ts';
 import { editorLink } from './problem.ts';
-import type { Project } from './project.ts';
-import { isCurrent, plannedRunOf, type Row, type Slot } from './result-grid.ts';
+import { contextOf, type Project } from './project.ts';
+import { isCurrent, plannedRunOf, type Row, resultOfSlot, type Slot } from './result-grid.ts';
 import type { Tester } from './tester.ts';
 
 /** The room beside the sidebar on a laptop. */
@@ -29,7 +27,7 @@ export function studentCauses(rows: readonly Row[], tester: Tester): Pick<Status
   const runs = document.parts.flatMap(({ tests }) => tests);
   const hasEnded = runs.length > 0 && !runs.some(isPending);
   if (found.length > 0 || hasEnded) project.onReport?.(document, found);
-  const causes = found.map((cause) => viewOf(cause, project.editor));
+  const causes = found.map((cause) => viewOf(cause, built, project.editor));
   return {
     notes: [...(project.notes ?? []), ...asideLines(runs)],
     causes,
@@ -76,29 +74,19 @@ export function rowState(row: Row, runs: ReadonlyMap<string, readonly TestReport
   return isOpen && (verdict === 'passed' || verdict === 'skipped') ? 'open' : verdict;
 }
 
-/** A further seed counts as one that the scheduler has added, and only once it has run. */
+/** A further seed counts only once it has run. */
 function lastResultOf(slot: Slot): FinishedRun[] {
-  const { run, isExtra, skipReason, row } = slot;
-  const plannedRun = { ...plannedRunOf(slot), ...(isExtra && { isAdded: true as const }) };
+  const { run, explained, isExtra, skipReason, row } = slot;
   if (run !== undefined && row.lab.problem !== 'absent' && (!skipReason || isCurrent(slot)))
-    return [{ plannedRun, run }];
-  return isExtra ? [] : [skippedResult(plannedRun, skipReason ?? 'pending')];
+    return [explained ?? resultOfSlot(slot, run)];
+  return isExtra ? [] : [skippedResult(plannedRunOf(slot), skipReason ?? 'pending')];
 }
 
-function documentOf(results: readonly FinishedRun[], { config, replay }: Project): ReportDocument {
-  return makeDocument(results, {
-    course: {
-      parts: config.course.parts.map(({ id }) => gradedPart(id, config)),
-      rule: config.grade.rule,
-      hints: config.hints === 'off' ? 'off' : 'rule',
-      hasVerdicts: hasExtraTests(config.course),
-    },
-    submission: '',
-    replay,
-  });
+function documentOf(results: readonly FinishedRun[], project: Project): ReportDocument {
+  return makeDocument(results, contextOf(project));
 }
 
-function viewOf(cause: Cause, editor: string): CauseView {
+function viewOf(cause: Cause, rows: readonly Row[], editor: string): CauseView {
   const code = codeIn(cause.failure);
   const { place, excerpts } = code;
   return {
@@ -113,10 +101,16 @@ function viewOf(cause: Cause, editor: string): CauseView {
     // An excerpt may begin with the wrong step.
     rows: causeRows(cause).filter(([name, text]) => name !== 'step' || !excerpts.some(({ lead }) => lead === text)),
     reach: reachOf(cause),
-    plannedRun: {
-      test: cause.run.id,
-      seed: cause.run.seed,
-      ...(cause.failure === cause.run.courseFailure && { variation: { checks: 'course' } }),
-    },
+    plannedRun: requestFor(cause, rows),
   };
+}
+
+function requestFor({ run, failure }: Cause, rows: readonly Row[]): RunRequest {
+  const slot = rows.find(({ test }) => test.id === run.id)?.slots.find(({ seed }) => seed === run.seed);
+  const { omittedFaults } = slot?.explained?.plannedRun.variation ?? {};
+  const variation = {
+    ...(omittedFaults && slot?.variation?.omittedFaults === undefined && { omittedFaults }),
+    ...(failure === run.courseFailure && { checks: 'course' as const }),
+  };
+  return { test: run.id, seed: run.seed, ...(Object.keys(variation).length > 0 && { variation }) };
 }

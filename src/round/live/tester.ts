@@ -9,7 +9,7 @@ import { TestRunner } from '../../runner/execution/test-runner.ts';
 import { nextSearchSlot, noteSearched } from './idle-search.ts';
 import { type LabBuild, labBuild } from './lab-build.ts';
 import { problemOf } from './problem.ts';
-import type { Project } from './project.ts';
+import { contextOf, type Project } from './project.ts';
 import { comesFirst, isStub, type Lab, plannedRunOf, ResultGrid, type Row, type Slot } from './result-grid.ts';
 import { firstUntraced, seekCauses, untraced } from './seek-causes.ts';
 
@@ -159,6 +159,7 @@ export class Tester extends EventEmitter {
 
   close(): void {
     this.#isClosed = true;
+    this.#untilSave.abort();
     this.#workers.close();
   }
 
@@ -178,7 +179,8 @@ export class Tester extends EventEmitter {
     const build = slots[0]?.row.lab.build;
     if (build === undefined || this.#seeksCauses) return;
     this.#seeksCauses = true;
-    await seekCauses(this.grid, slots, build, this.project.explainerOf(build.submission));
+    const explainer = this.project.explainerOf(build, this.#untilSave.signal);
+    await seekCauses(this.grid, slots, { build, explainer, context: contextOf(this.project) });
     this.#seeksCauses = false;
     this.update();
   }

@@ -23,6 +23,7 @@ const excerpt = z.strictObject({
   lead: z.string().exactOptional().describe('A sentence that introduces the lines.'),
   file: quotedLine.shape.file,
   line: count.describe('The main one of the lines that the excerpt is about.'),
+  event: count.exactOptional().describe('The event in which that line ran, if it is known.'),
   function: z.string().exactOptional(),
   lines: z.array(
     z.strictObject({

@@ -17,6 +17,15 @@ const MISPLACED_TEXTS = `[...document.querySelectorAll('.slide')].flatMap((slide
     .map(([text]) => slide.id + ': ' + text);
 })`;
 
+/** Reveals each slide in turn, and measures the font of its pictures. */
+const SLIDES = `[...document.querySelectorAll('.slide')].map((slide) => {
+  for (const each of document.querySelectorAll('section')) each.classList.toggle('away', each !== slide);
+  slide.dataset.step = 2;
+  const sizes = [...slide.querySelectorAll('.scene')].map((svg) => parseFloat(getComputedStyle(svg).fontSize) * svg.getScreenCTM().a);
+  const commands = new Set([...slide.querySelectorAll('footer code')].map((code) => code.textContent)).size;
+  return { id: slide.id, textPx: Math.min(99, ...sizes), commands };
+})`;
+
 describe.skipIf(!hasChromium('the slides of a lecture'))('the slides of lecture 10, at the size of a projector', () => {
   const file = join(folderWith({}), 'slides.html');
   let browser: Browser;
@@ -24,7 +33,7 @@ describe.skipIf(!hasChromium('the slides of a lecture'))('the slides of lecture 
   beforeAll(async () => {
     expect((await labs(['lecture', '10', '--slides', file])).exitCode).toBe(0);
     browser = await launchChromium();
-    page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
+    page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
     await page.goto(`${pathToFileURL(file).href}#10/head-answers`);
   });
   afterAll(() => browser?.close());
@@ -47,6 +56,11 @@ describe.skipIf(!hasChromium('the slides of a lecture'))('the slides of lecture 
   test('have no text that covers another, or leaves the screen', async () => {
     expect(await page.locator('.slide').count()).toBeGreaterThan(10);
     expect(await page.evaluate(MISPLACED_TEXTS)).toEqual([]);
+  });
+
+  test('have two runs whose text can be read, each with a command of its own', async () => {
+    const slides = await page.evaluate(SLIDES);
+    expect(slides.filter(({ textPx, commands }) => textPx < 11 || commands !== 2)).toEqual([]);
   });
 
   test('and that of a majority attack, which draws the abandoned fork with its payment', async () => {

@@ -151,7 +151,7 @@ test.skipIf(!hasChromium('the page of a broken invariant'))(
     try {
       await ui.page.getByText('See where it goes wrong').first().click();
       const frame = ui.page.locator('iframe.drawn').contentFrame();
-      await frame.locator('.lead').getByText(RULE).waitFor();
+      await frame.locator('.lead').getByText(`Rule: ${RULE}`).waitFor();
       expect(await frame.locator('.key-events [aria-pressed=true]').innerText()).toContain('the invariant fails');
     } finally {
       await ui.close();

@@ -1,6 +1,7 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
+import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { folderWith } from '../../cli/labs.ts';
 
@@ -75,6 +76,11 @@ export function buggyReference(...bugs: Bug[]): string {
     );
   }
   return folder;
+}
+
+/** The same with a planted bug, such as `K03`. */
+export function withPlantedBug(id: string): string {
+  return buggyReference(...labBug(id).patches.map(({ file, find, replace }) => ({ file, from: find, to: replace })));
 }
 
 export const inFile =

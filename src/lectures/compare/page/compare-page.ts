@@ -2,6 +2,8 @@ import type { Chart } from '../../../report/pages/chart-data.ts';
 import { html, type Markup } from '../../../report/pages/markup.ts';
 import { renderPage } from '../../../report/pages/render-page.ts';
 
+const TIMES = ['times', 'all in virtual time, from a simulation'] as const;
+
 /** A chart or a drawing, with the question that it answers. */
 export type Figure = { question: string; note: string } & ({ chart: Chart } | { drawing: Markup });
 
@@ -22,7 +24,7 @@ export function comparePage({ title, conditions, table, figures }: ComparePagePa
     name: 'chart-page',
     data: figures.flatMap((each) => ('chart' in each ? each.chart : [])),
     body: html`<h1>${title}</h1>
-<dl class="facts">${conditions.map(([name, value]) => html`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>
+<dl class="facts">${[...conditions, TIMES].map(([name, value]) => html`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>
 ${figures.slice(0, 1).map(drawFigure)}
 ${table}
 ${figures.slice(1).map(drawFigure)}`,

@@ -68,6 +68,20 @@ describe.skipIf(!hasChromium('a lecture'))('a lecture with the keyboard alone', 
     await page.close();
   });
 
+  test.each([
+    ['10/dirty-read', true, /^Without the rule: A replica returns/],
+    ['7/figure-8', false, /^With the rule: A leader commits by counting/],
+    ['19/fork', false, /^With the rule: Peers switch/],
+  ])('on a small projector, the run page of %s has its premise, lanes and messages', async (name, isOff, premise) => {
+    const page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
+    await page.setContent(await eventsPage({ name, numbers: {} }, isOff));
+    await page.locator('.row').first().waitFor();
+    expect(await page.locator('.lead:visible').allInnerTexts()).toEqual([expect.stringMatching(premise)]);
+    expect(await page.locator('.lane-names b').count()).toBeGreaterThan(2);
+    expect(await page.locator('.row.step').count()).toBeGreaterThan(1);
+    await page.close();
+  });
+
   test.each(['12/two-creates', '16/stale-set', '17/photo-and-list'])(
     'on a projector, nothing on the run page of %s overlaps',
     async (name) => {

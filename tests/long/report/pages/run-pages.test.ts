@@ -14,7 +14,9 @@ import { type ExplainedRun, renderRunPage } from '../../../../src/report/pages/r
 import { RunRecorder } from '../../../../src/testkit/lab-test/observed-run/run-recorder.ts';
 import { runTest } from '../../../../src/testkit/lab-test/run-test.ts';
 import { hasChromium, launchChromium } from '../../../chromium.ts';
+import { labs } from '../../../cli/in-process.ts';
 import { folderWith } from '../../../cli/labs.ts';
+import { withPlantedBug } from '../../../scenario/search/buggy.ts';
 import { faintTexts } from '../../../ui/faint-texts.ts';
 import { expectMistakeInView } from '../../../ui/layout.ts';
 import { HOSTILE_WORDS } from '../../../unit/report/pages/hostile-words.ts';
@@ -79,6 +81,16 @@ describe.skipIf(!hasChromium('the pages of runs'))('the page of a run', () => {
 
   async function open(run: ExplainedRun): Promise<void> {
     writeFileSync(file, renderRunPage(run));
+    await load();
+  }
+
+  async function openWithVariables(id: string): Promise<void> {
+    const submission = withPlantedBug(id);
+    await labs(['explain', `${labBug(id).scenario}@1`, '--submission', submission, '--html', file]);
+    await load();
+  }
+
+  async function load(): Promise<void> {
     await page.goto('about:blank');
     noticed = [];
     await page.goto(url);
@@ -114,6 +126,27 @@ describe.skipIf(!hasChromium('the pages of runs'))('the page of a run', () => {
     expect(cells.filter(({ isWhole }) => !isWhole)).toEqual([]);
   });
 
+  test('draws the shards before and after the step that makes a wrong configuration, in a colour for each group', async () => {
+    await openWithVariables('C02');
+    expect(await page.locator('.configuration code').allInnerTexts()).toEqual(['configs[48]', 'configs[49]']);
+    const cells = await page
+      .locator('.configuration .cell')
+      .evaluateAll((all) => all.map((cell) => [cell.lastChild.textContent, getComputedStyle(cell).backgroundColor]));
+    const counts = [([gid]) => gid, ([, colour]) => colour, String].map((keyOf) => new Set(cells.map(keyOf)).size);
+    expect(counts).toEqual([11, 11, 11]);
+  });
+
+  test.each(['K03', 'K37'])('of %s has cards that show changes, and none of another key', async (id) => {
+    await openWithVariables(id);
+    const [, key] = /key ("[^"]*")/.exec(await page.locator('.history summary').innerText());
+    const changes = await page
+      .locator('.key-events .change')
+      .evaluateAll((all) => all.map((each) => [each.title, ...[...each.children].map((value) => value.textContent)]));
+    const ofStore = changes.filter(([path]) => path.includes('.data['));
+    expect(ofStore.length).toBeGreaterThan(0);
+    expect(ofStore.filter(([path, before, after]) => !path.endsWith(`[${key}]`) || before === after)).toEqual([]);
+  });
+
   test('has names and roles for those who do not see it, and enough contrast by day and night', async () => {
     await open(await explainedRun('R01'));
     expect(await page.getByRole('slider', { name: 'Moment of the run' }).count()).toBe(1);
@@ -121,7 +154,7 @@ describe.skipIf(!hasChromium('the pages of runs'))('the page of a run', () => {
       "- main:
         - paragraph: raft/election/two-candidates@1 a server votes for only one of two candidates in the same term
         - heading "Server 2 voted for two candidates in term 2" [level=1]
-        - paragraph: A server votes for at most one candidate in a term, even across restarts (Raft §5.2).
+        - paragraph: "Rule: A server votes for at most one candidate in a term, even across restarts (Raft §5.2)."
         - term: Expected
         - definition: "no vote for candidate 1: server 2 has voted for candidate 0 in term 2"
         - term: Actual

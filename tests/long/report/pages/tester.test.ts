@@ -1,18 +1,21 @@
 import { once } from 'node:events';
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { openProject } from '../../../../src/cli/ui/run-ui.ts';
 import type { Status } from '../../../../src/report/pages/student-data.ts';
+import { readLastRun } from '../../../../src/round/last-run.ts';
 import { caveatOf } from '../../../../src/round/live/caveat.ts';
 import { nextSearchSlot } from '../../../../src/round/live/idle-search.ts';
 import { ResultGrid } from '../../../../src/round/live/result-grid.ts';
+import { RunQueries } from '../../../../src/round/live/run-queries.ts';
 import { studentState } from '../../../../src/round/live/student-state.ts';
 import { Tester } from '../../../../src/round/live/tester.ts';
 import { unbuiltRun } from '../../../../src/runner/execution/unbuilt-run.ts';
 import { EMPTY_RUN } from '../../../../src/runner/verdict/run-result.ts';
 import { folderWith, IDLE_RAFT, labs, raftModule } from '../../../cli/labs.ts';
-import { buggyReference, votesTwice } from '../../../scenario/search/buggy.ts';
+import { dataIn } from '../../../own-code/page-data.ts';
+import { buggyReference, votesTwice, withPlantedBug } from '../../../scenario/search/buggy.ts';
 
 const OPTIONS = { submission: buggyReference(), course: '2022', seeds: '2', jobs: '1', editor: 'zed' };
 const PASSED = { ...EMPTY_RUN, status: 'passed', failure: null } as const;
@@ -126,6 +129,32 @@ describe('the page and the terminal', () => {
     expect(tallies(verdicts.flatMap(({ text, details }) => [text, ...details]).join('\n'))).toEqual(tallies(stdout));
     expect(tallies(stdout)).toHaveLength(2);
     expect(stdout).toContain(`${score.earned} of ${score.points} points`);
+  });
+
+  test.for([
+    ['R01', '2A/two-candidates 2A/many-elections'],
+    ['K03', '3A/retry-at-new-leader 3A/duplicated-requests'],
+    ['C09', '4A/swarm'],
+  ])('lead with the same run and the same line for the planted bug %s', async ([id, names], { onTestFinished }) => {
+    const [submission, tests] = [withPlantedBug(id), names.split(' ')];
+    const { stdout } = await labs(['test', ...tests, '--course', '2022', '--seeds', '1'], { cwd: submission });
+    const tester = new Tester(openProject(tests, { ...OPTIONS, seeds: '1', submission }));
+    onTestFinished(() => tester.close());
+    const tokens = () => readLastRun(tester.project.folder)?.causes.map(({ token }) => token);
+    const ofTerminal = tokens();
+
+    const [cause] = (await settled(tester)).status.causes;
+    expect(tokens()).toEqual(ofTerminal);
+    const [, place] = /^ *[\w/-]*?([\w-]+\.ts:\d+)[:,]/m.exec(stdout) ?? [];
+    expect(cause.lines[0]?.place, stdout).toBe(place ?? 'a line');
+
+    const [queries, { signal }] = [new RunQueries(tester), new AbortController()];
+    const { page, replay, caveat } = await queries.view(cause.plannedRun, signal);
+    expect([replay, caveat]).toEqual([expect.stringContaining(ofTerminal[0]), undefined]);
+    const { failure, quoted } = dataIn(await queries.page(page, signal));
+    const [{ file, lines, event }] = quoted.subjects;
+    expect([failure.message, `${basename(file)}:${lines[0]}`]).toEqual([cause.sentence, place]);
+    expect(event).toBeGreaterThan(0);
   });
 
   test('take no points for a seed that was added on the page', async ({ onTestFinished }) => {

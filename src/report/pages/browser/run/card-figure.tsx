@@ -1,43 +1,54 @@
 import type { KeyEvent } from '../../../../failures/obligations/key-event.ts';
 import type { CodeOfRun } from '../../../../failures/own-code/code-of-run.ts';
+import { nameIn } from '../../../../failures/own-code/variable.ts';
 import { field, nameOf } from '../../../../failures/record/describe-step.ts';
 import { type LogEntry, stateAt } from '../../../../failures/record/saved-state.ts';
 import { isOfRaft } from '../../../../failures/source/is-of-raft.ts';
 import { showPath, showValue } from '../../../../harness/nodes/variables/value.ts';
 import type { RecordedStep } from '../../../../testkit/lab-test/observed-run/run-record.ts';
+import { BeforeAndAfter } from './before-and-after.tsx';
 import { termClass } from './format.ts';
 import type { PageState } from './page-state.ts';
 import { fieldsAround } from './server-state.ts';
 
 const CHANGES_MAX = 2;
 const ENTRIES_SHOWN = 4;
-const VALUE_CHARS = 16;
+const NAME_CHARS = 16;
+const VALUE_CHARS = 28;
 
 /** The picture on a key event's card. If the trail is that of a service, Raft has kept its rules, and its state would only distract. */
 export function CardFigure({ page, step, keyEvent }: { page: PageState; step: RecordedStep; keyEvent: KeyEvent }) {
   if (!page.explanation.followed?.hasClients) return <RaftFigure page={page} step={step} named={keyEvent.index} />;
-  return page.code === undefined ? null : <ServiceFigure code={page.code} step={step} />;
+  return page.code === undefined ? null : <ServiceFigure code={page.code} step={step} failedKey={page.data.key} />;
 }
 
 /** What the step has changed in the service. The entries of tables say more than counters, so they come first. */
-function ServiceFigure({ code, step }: { code: CodeOfRun; step: RecordedStep }) {
-  const own = (step.told === 'boot' ? [] : code.variables.differencesIn(step))
+function ServiceFigure({
+  code,
+  step,
+  failedKey,
+}: {
+  code: CodeOfRun;
+  step: RecordedStep;
+  failedKey: string | undefined;
+}) {
+  const all = (step.told === 'boot' ? [] : code.variables.differencesIn(step))
     .filter(({ path, site, after }) => path[0] !== '.rf' && !isOfRaft(code.statementAt(site)) && after !== undefined)
     .sort((a, b) => b.path.length - a.path.length);
+  // The other entries that a step applies are about other keys and other clients.
+  const isOfSeveral = failedKey !== undefined && (step.applies?.length ?? 0) > 1;
+  const ofKey = all.filter(({ path }) => path.some((segment) => nameIn(segment) === failedKey));
+  const own = isOfSeveral || ofKey.length > 0 ? ofKey : all;
   return (
     <span class="figure">
       {own.slice(0, CHANGES_MAX).map(({ path, before = 'none', after = '' }) => (
         <span key={showPath(path)} class="change" title={showPath(path)}>
-          {showValue(showPath(path.slice(-2)), VALUE_CHARS)} <del>{endOf(before)}</del> → <ins>{endOf(after)}</ins>
+          {showValue(showPath(path.slice(-2)), NAME_CHARS)}{' '}
+          <BeforeAndAfter before={before} after={after} mostChars={VALUE_CHARS} />
         </span>
       ))}
     </span>
   );
-}
-
-/** A card is narrow, and appends change the end of a string. */
-function endOf(text: string): string {
-  return showValue(text.replace(/^".{3,}(.{7}")( \(length \d+\))?$/s, '"…$1'), VALUE_CHARS);
 }
 
 /** The server's state around the step: what changed, and the ends of the logs that the step compares. */
@@ -65,7 +76,7 @@ function RaftFigure({
     <span class="figure">
       {shown.map(({ name, before, after }) => (
         <span key={name} class="change one-line">
-          {name} <del>{before}</del> → <ins>{after}</ins>
+          {name} <BeforeAndAfter before={before} after={after} mostChars={VALUE_CHARS} />
         </span>
       ))}
       {logs.some(({ log }) => log.length > 0) && (isAboutLogs || index !== undefined)

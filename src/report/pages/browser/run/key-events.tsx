@@ -27,10 +27,7 @@ export function KeyEvents({ page }: { page: PageState }) {
       <h1 class={failure.message.length > LONG_CHARS ? 'long' : ''}>
         <Clamped text={capital(failure.message)} />
       </h1>
-      {/* The only property of a handout's test is that it passes, which would read as a claim here. */}
-      {page.data.record.original ? null : (
-        <p class={page.data.tellsRule ? 'lead rule' : 'lead'}>{capital(failure.statement ?? '')}.</p>
-      )}
+      <Rule page={page} />
       <dl class="verdict">
         {Object.entries({
           Answer: answer?.seen,
@@ -68,6 +65,17 @@ export function KeyEvents({ page }: { page: PageState }) {
       ) : null}
       <Findings page={page} />
     </header>
+  );
+}
+
+/** Without its name, a rule would read as a claim about the run. The only rule of a handout's test is that it passes. */
+function Rule({ page: { data } }: { page: PageState }) {
+  const [name, text] = data.answer?.premise ?? ['Rule', data.failure?.statement];
+  if (data.record.original || !text) return null;
+  return (
+    <p class={data.tellsRule || data.answer ? 'lead rule' : 'lead'}>
+      <b>{name}:</b> {asSentences(text)}
+    </p>
   );
 }
 

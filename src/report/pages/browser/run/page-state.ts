@@ -87,7 +87,9 @@ export class PageState {
     const isShown = data.diagnosis?.keyEvents.some(({ role, isUnlinked }) => role !== 'before' && !isUnlinked);
     const moments = isShown ? [] : data.lastMoments;
     const ending = moments.map((each) => this.explanation.momentNear(each));
-    for (const moment of ending) this.explanation.tell(moment);
+    const leading = leadingEvent(data);
+    for (const moment of [...ending, ...drawnMoments(data, this.explanation), leading ?? []].flat())
+      this.explanation.tell(moment);
     this.log = new LogState(this.explanation, this.query);
     const times = this.explanation.rows().flatMap(({ kind, atMs }) => (kind === 'step' ? [atMs] : []));
     this.digits = new Set(times.map(Math.round)).size * 1.5 < new Set(times).size ? 4 : 3;
@@ -95,7 +97,7 @@ export class PageState {
     this.folded.value = quietNodes(this.explanation);
     const beginMs = data.beginMs ?? data.record.steps.find(({ node }) => !this.folded.value.has(node))?.atMs ?? 0;
     this.beginMs = Math.min(beginMs, this.endMs - 1);
-    this.firstMoment = ending.at(-1) ?? this.explanation.decisiveEvent;
+    this.firstMoment = leading ?? ending.at(-1) ?? this.explanation.decisiveEvent;
     this.selected.value = this.firstMoment;
     const linked = momentInAddress();
     if (linked !== undefined) this.jumpTo(linked);
@@ -106,23 +108,21 @@ export class PageState {
     });
   }
 
-  /** The likeliest line behind the failure, if a step has run one; or else the statement that decided the step. */
+  /** The lines that the failure's report quotes from a step, if there are any; or else the statement that decided the step. */
   decisionIn(step: RecordedStep): (Decision & { isGuess?: boolean }) | undefined {
     if (this.code === undefined) return undefined;
     const all = this.code.ranIn(step);
-    const ranAt = ({ file, line }: { file: string; line: number }) =>
-      all.findLast(({ statement }) => statement.file === file && statement.line === line) ?? [];
-    const [decided] = this.data.suspects.filter(({ event }) => event === step.event).flatMap(ranAt);
-    if (decided === undefined) {
-      // A step may change much else before it changes the thing that has failed.
-      const { site } = this.data.history?.rows.find((row) => row.event === step.event && row.site !== undefined) ?? {};
-      const writer = site === undefined ? undefined : this.code.statementAt(site);
-      return (writer && decisionFor(all, writer)) ?? decisionIn(this.code, step);
+    for (const { file, lines, event, isGuess } of this.data.quoted.subjects) {
+      const ranAt = (line: number) =>
+        all.findLast(({ statement }) => statement.file === file && statement.line === line) ?? [];
+      const quoted = event === step.event ? lines.flatMap(ranAt) : [];
+      const [decided] = quoted;
+      if (decided) return { decided, shown: all.filter((ran) => quoted.includes(ran)), wrote: undefined, isGuess };
     }
-    const { file, line } = this.data.place ?? {};
-    const isGuess = decided.statement.file !== file || decided.statement.line !== line;
-    const reported = isGuess && this.data.firstGuess ? ranAt(this.data.firstGuess) : [];
-    return { decided, shown: [...new Set([reported, decided].flat())], wrote: undefined, isGuess };
+    // A step may change much else before it changes the thing that has failed.
+    const { site } = this.data.history?.rows.find((row) => row.event === step.event && row.site !== undefined) ?? {};
+    const writer = site === undefined ? undefined : this.code.statementAt(site);
+    return (writer && decisionFor(all, writer)) ?? decisionIn(this.code, step);
   }
 
   /** The first event that is not before a time, or else the last one. */
@@ -260,6 +260,19 @@ export class PageState {
   }
 }
 
+/** The step that a report puts first: the mistake if it has marked one, or else the step that has run its first line of code. */
+function leadingEvent({ answer, diagnosis, quoted }: RunPageData): number | undefined {
+  const mistake = diagnosis?.keyEvents.find(({ role }) => role === 'mistake');
+  return answer?.decidingEvent ?? mistake?.event ?? quoted.subjects[0]?.event;
+}
+
+/** The steps of a lecture's picture, and the faults between them. */
+function drawnMoments({ answer }: RunPageData, { faults }: ExplainedEvents): number[] {
+  const { events = [] } = answer ?? {};
+  const [first, last] = [Math.min(...events), Math.max(...events)];
+  return [...events, ...faults.flatMap(({ moment }) => (moment > first && moment < last ? moment : []))];
+}
+
 function momentInAddress(): number | undefined {
   const [, moment] = /^#e([\d.]+)$/.exec(location.hash) ?? [];
   return moment === undefined ? undefined : Number(moment);
@@ -288,6 +301,7 @@ function quietNodes(explanation: ExplainedEvents): ReadonlySet<number> {
     const message = run.messageOf(row.step);
     if (message !== undefined) active.add(message.from).add(message.to);
   }
+  if (active.size === 0) return over;
   const groups = new Set([...active].map((node) => groupOf(run.name(node))));
   const quiet = (isQuiet: (node: number) => boolean) =>
     new Set([...nodes.keys()].filter((node) => over.has(node) || isQuiet(node)));

@@ -11,6 +11,7 @@ import { faultWords } from './fault-marks.tsx';
 import { formatMoment, letterOf } from './format.ts';
 import { OperationList, Requests } from './operation-list.tsx';
 import type { PageState } from './page-state.ts';
+import { ChangedShards } from './shards.tsx';
 import { Stack } from './source-line.tsx';
 import { StateChange } from './state-change.tsx';
 import { Statements } from './statements.tsx';
@@ -67,6 +68,7 @@ function Step({ page, step }: { page: PageState; step: RecordedStep }) {
     <>
       <Links page={page} step={step} />
       {code === undefined ? null : <Answer page={page} code={code} step={step} />}
+      {code === undefined || step.told === 'boot' ? null : <ChangedShards code={code} step={step} />}
       <Stack data={data} step={step} />
       <Exchange run={run} step={step} />
       <OperationList page={page} step={step} />

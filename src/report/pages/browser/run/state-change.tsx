@@ -4,6 +4,7 @@ import { showCommand } from '../../../../failures/record/describe-step.ts';
 import { type LogEntry, type SavedState, stateAt } from '../../../../failures/record/saved-state.ts';
 import type { RecordedRun } from '../../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../../testkit/lab-test/observed-run/run-record.ts';
+import { BeforeAndAfter } from './before-and-after.tsx';
 import { termClass } from './format.ts';
 import { fieldsAround } from './server-state.ts';
 
@@ -32,7 +33,7 @@ export function StateChange({ run, step }: { run: RecordedRun; step: RecordedSte
         {changed.map((change) => (
           <li key={change.name}>
             <span>{change.name}</span>
-            <del>{cutMiddle(change.before, VALUE_CHARS)}</del> → <ins>{cutMiddle(change.after, VALUE_CHARS)}</ins>
+            <BeforeAndAfter {...change} mostChars={VALUE_CHARS} />
           </li>
         ))}
       </ul>

@@ -92,8 +92,9 @@ export class StudentPage {
     if (!this.wantsFocus) focusRun();
     else history.pushState(null, '', plannedRun === undefined ? '#' : `#${plannedRun.test}@${plannedRun.seed}`);
     this.#followAddress();
-    if (plannedRun?.variation?.checks === 'course')
-      this.show({ label: 'the course’s checks only', request: plannedRun });
+    if (plannedRun?.variation === undefined) return;
+    const label = plannedRun.variation.checks === 'course' ? 'the course’s checks only' : 'with fewer faults';
+    this.show({ label, request: plannedRun });
   }
 
   /** Opens the next test that fails, or the one before. */
