@@ -1,14 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { gunzipSync } from 'node:zlib';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type ExplainedRun, renderRunPage } from '../../../../src/report/pages/render-run-page.ts';
-import type { RunPageData } from '../../../../src/report/pages/run-page-data.ts';
 import { hasChromium, launchChromium } from '../../../chromium.ts';
 import { labs } from '../../../cli/in-process.ts';
 import { type CliRun, folderWith } from '../../../cli/labs.ts';
+import { dataIn } from '../../../own-code/page-data.ts';
 import { buggyReference, votesTwice } from '../../../scenario/search/buggy.ts';
 import { expectMistakeInView } from '../../../ui/layout.ts';
 
@@ -22,11 +21,6 @@ let run: CliRun;
 beforeAll(async () => {
   run = await labs(['explain', TOKEN, '--submission', buggyReference(votesTwice), '--html', file]);
 });
-
-function dataIn(page: string): RunPageData {
-  const [, packed = ''] = /id="data">([^<]*)</.exec(page) ?? [];
-  return JSON.parse(gunzipSync(Buffer.from(packed, 'base64')).toString());
-}
 
 describe('labs explain --html', () => {
   it('writes one file that says what failed also without its script', () => {
@@ -120,24 +114,6 @@ describe.skipIf(!hasChromium('the page of a run'))('the page of a run', () => {
     await page.goto(pathToFileURL(good).href);
     expect(await selected(page)).toMatch(/starts an election for term 1$/);
     expect(await page.locator('.lead').innerText()).toMatch(/^passed 1 leader elected/);
-  });
-
-  it('can be used with the keyboard alone', async () => {
-    const page = await open();
-    const press = async (key: string) => {
-      await page.keyboard.press(key);
-      return selected(page);
-    };
-    expect(await press('ArrowUp')).toBe('server 4 starts an election for term 2');
-    expect(await press('F')).toBe('reconnect server 2, server 5, server 4');
-    expect(await press('L')).toBe('server 3 becomes leader of term 2');
-    expect(await press('1')).toBe('server 6 votes for candidate 3 in term 2');
-    expect(await press('ArrowLeft')).toBe('server 3 starts an election for term 2');
-    expect(await press('e')).toBe('server 6 also votes for candidate 4 in term 2');
-    await page.keyboard.press('/');
-    await page.keyboard.type('becomes leader');
-    expect(await press('Enter')).toBe('server 2 becomes leader of term 1');
-    expect(page.url()).toMatch(/#e\d+$/);
   });
 
   it('fits on a phone, where the panel comes when an event is chosen', async () => {

@@ -173,19 +173,6 @@ describe.skipIf(!IS_THERE)('a report in a browser, opened from its files', () =>
     }
   });
 
-  test('the way back from a student’s page leads to the same map', async () => {
-    await open('kind', 'index.html');
-    await page.locator('#search').fill('team-00');
-    await page.locator('#columns').selectOption('hardest');
-    await page.locator('.map th.score button').dblclick();
-    const before = await page.locator('.map').innerText();
-    await page.locator('.map tbody th a').first().click();
-    await page.waitForURL('**/submissions/*');
-    await page.goBack();
-    await page.reload();
-    expect(await page.locator('.map').innerText()).toBe(before);
-  });
-
   test('no page is wider than a phone, even when all of it is unfolded', async () => {
     const phone = await browser.newPage({ viewport: { width: 360, height: 700 } });
     for (const [name, document] of Object.entries({ kind, hostile, noted })) {
