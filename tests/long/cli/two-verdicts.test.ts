@@ -155,7 +155,7 @@ describe('a finding', () => {
     const { runs, summary } = await report(folder, '3B/stale-campaigner');
     expect(summary.earned).toBe(1);
     expect(runs[0].findings).toMatchObject([
-      { reason: 'advice', conditions: expect.stringMatching(/^the clock of server \d runs at 0.4 times/) },
+      { reason: 'advice', conditions: expect.stringMatching(/^the clock of server \d has run at 40% of/) },
     ]);
     expect(runs[0].findings[0].hint).toContain('reset the election timer only');
     expect((await report(folder, '3B/stale-campaigner', '--strict')).summary.earned).toBe(0);
@@ -169,7 +169,7 @@ describe('a finding', () => {
       '--submission',
       folder,
     ]);
-    expect(explained.stdout).toMatch(/ ms +run the clock.*^ {2}conditions +the clock of server \d runs at 0.4 times/ms);
+    expect(explained.stdout).toMatch(/ ms +run the clock.*^ {2}when +the clock of server \d has run at 40% of/ms);
   });
 
   it('is advice by the course’s rules if the failure needs a copy of a request that the clerk’s next one has overtaken', async () => {

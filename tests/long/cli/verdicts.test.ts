@@ -57,7 +57,7 @@ describe('labs test', () => {
 
     const replayed = await labs(replay.split(' '));
     expect(replayed.exitCode).toBe(1);
-    expect(replayed.stdout).toContain(failure.slice(0, failure.indexOf('│')));
+    expect(replayed.stdout).toContain(failure.slice(0, failure.indexOf(', in ')));
     expect(replayed.stdout).toContain(failure.slice(failure.indexOf('  expected  '), failure.indexOf('  fails  ')));
   });
 

@@ -23,7 +23,7 @@ async function shown(name: string, bugs: readonly Bug[]) {
   expect(rows.length).toBeLessThanOrEqual(WINDOW.rows);
   expect(rows.filter((row) => stringWidth(row) > WINDOW.columns && !row.includes(full.folder))).toEqual([]);
   const text = textOf(full);
-  expect(text.match(/^\S.*/gm).at(-1)).toBe(full.failure.message);
+  expect(text.split('\n')[0]).toContain(`error: ${full.failure.message}`);
   expect([...text.matchAll(/^ {2}\S+:\d+: /gm)].length).toBeLessThanOrEqual(3);
   const [next] = nextCommand('labs explain 1', storyOf(full.failure, full, full), false);
   const [, option, value] = /--(at|var) '?(.*?)'?$/.exec(next);

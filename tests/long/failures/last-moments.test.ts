@@ -58,7 +58,7 @@ describe.skipIf(!hasGo() || whyNoNativeMachine())('the last moments', () => {
   test('of a crash in a handler lead to the event of the sender, and have the place of the report', async () => {
     const [, place] = /(council\.go:\d+):\d+: error/.exec(await inCouncil('test', 'TestPanics', ...ONE_RUN)) ?? [];
     const explanation = await inCouncil('explain');
-    expect(explanation).toMatch(new RegExp(`^ +place +\\S*${place}`, 'm'));
+    expect(explanation).toMatch(new RegExp(`^\\S*${place}:\\d+: error`, 'm'));
     const [, token, event] = /^next: .*explain (\S+) .*--at (\d+)$/m.exec(explanation) ?? [];
     expect(await inCouncil('explain', token, '--at', event)).toMatch(/go m\.order\(to, /);
   });

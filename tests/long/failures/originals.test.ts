@@ -164,7 +164,7 @@ describe.skipIf(!hasGo()).each(MACHINES)('the explanation of a handout’s own t
 describe.skipIf(!hasGo() || whyNoNativeMachine())('a native run', () => {
   test('of code that is no Raft has the message, its line and the output, and nothing from another run', async () => {
     const { stdout } = await command('explain', 'council/TestNoRaft@1v9');
-    expect(stdout).toMatch(/counted 1\ntoo few\n.*at council\.TestNoRaft \(council\/council_test\.go:65\)/s);
+    expect(stdout).toMatch(/^error: too few\n.*counted 1\n.*at council\.TestNoRaft \(council\/council_test\.go:65\)/s);
     expect(stdout).not.toContain('data race');
   });
 

@@ -34,7 +34,7 @@ describe.skipIf(!hasGo() || whyNoNativeMachine())('where goroutines wait', () =>
       /client\.go:\d+, in Put: the waiting client is here\n(.*(│|\.\.\.).*\n)*.*│ +select \{ +→ waits/,
     );
     expect(report).not.toMatch(/answers <- err +→/);
-    expect(ofPort).not.toMatch(/answers <- err +→|^guess/im);
+    expect(ofPort).not.toMatch(/answers <- err +→|failure depends on/);
   });
 
   test('a call leads to its handler in another process, and Raft comes last', async () => {

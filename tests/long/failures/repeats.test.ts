@@ -34,7 +34,7 @@ test('a run that only repeats itself is stopped, is not called failed, and shows
 
   const explained = await labs(['explain'], { cwd });
   expect(explained.stdout).toMatch(/has repeated itself .*:\n +raft\/leader.ts:\d+.*\n.*call\('AppendEntries'/);
-  expect(explained.stdout).not.toMatch(/Guesses|✗/);
+  expect(explained.stdout).not.toMatch(/failure depends on|✗/);
   expect(explained.stdout).toMatch(/^next: .* --rpc --server \d --from \d+ --to \d+$/m);
 });
 

@@ -32,7 +32,7 @@ test('a student runs the example, writes a scenario, and edits its import', asyn
   expect(failure.rootCause.lines).toMatchObject([{ file: 'scenarios/mine.scenario.ts', line: 3 }]);
   const explained = await run('explain', '2B/mine');
   expect(explained.stdout).toContain('mine.scenario.ts:3');
-  expect(explained.stdout).not.toContain('Guesses');
+  expect(explained.stdout).not.toContain('failure depends on');
 
   writeFiles(cwd, { 'scenarios/index.ts': 'export const INDEX = 1;' });
   expect((await run('test', '2B/mine')).exitCode).toBe(0);
