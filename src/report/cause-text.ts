@@ -3,6 +3,7 @@ import { fitScreen, heightOf, type Paragraph } from '../base/fit-screen.ts';
 import { ERROR_MAX, shownLine } from '../base/shown-text.ts';
 import { hasRunLines } from '../testkit/lab-test/excerpt.ts';
 import type { ProvedPlace } from '../testkit/lab-test/root-cause.ts';
+import { raisedAt } from '../testkit/lab-test/user-scenario.ts';
 import { type Cause, type Label, labelOf, sentenceOf } from './causes.ts';
 import { LAST_START } from './excerpt-paragraphs.ts';
 import { type Detail, failureRows, rowParagraphs } from './failure-rows.ts';
@@ -10,7 +11,7 @@ import { metInText, pointsWords } from './findings.ts';
 import { failsWithHolds } from './judgement.ts';
 import { type Fact, factsIn } from './losses.ts';
 import { placeText } from './place-text.ts';
-import { codeIn, codeParagraphs, type QuotedCode, withinWords, wordsIn } from './quoted-code.ts';
+import { briefParagraphs, codeIn, codeParagraphs, type QuotedCode, wordsIn } from './quoted-code.ts';
 import { testName } from './test-name.ts';
 import { costText } from './test-outcome.ts';
 
@@ -107,8 +108,10 @@ export function causeParagraphs(cause: Cause, style: CauseStyle): Paragraph[] {
     .slice(0, seen.length === 0 ? WAITS_MAX : 1)
     .map(({ text }): Paragraph => ({ head: '  ', text, rank: 'proof', order, rowsMax: 3 }));
   const top = [headingParagraph(heading, paint, detail), ...waits];
-  const all = codeParagraphs(quoted, { paint, columns });
-  const code = detail === 'brief' ? withinWords(all, WORDS_MAX - wordsIn([...top, ...rows])) : all;
+  const code =
+    detail === 'brief'
+      ? briefParagraphs(quoted, { paint, columns }, WORDS_MAX - wordsIn([...top, ...rows]))
+      : codeParagraphs(quoted, { paint, columns });
   const blank: Paragraph = { head: '', text: '', rank: 'proof', order: BLANK_ORDER, under: rows[0] };
   return [...top, ...code, ...(code[0] && rows[0] ? [blank] : []), ...rows];
 }
@@ -127,7 +130,10 @@ export function causeRows(cause: Cause, detail: Detail = 'brief'): Fact[] {
     cause.severity === 'error'
       ? { [labelOf(cause) === 'note' ? 'tests' : 'fails']: failsText(cause) }
       : { test: metInText(cause.tests), points: pointsWords(cause.failure) };
-  return [...failureRows(cause.failure, detail), ...factsIn(ofTests)];
+  // The line of a failed assertion is the first excerpt.
+  const isQuoted = cause.failure.rootCause !== undefined && raisedAt(cause.failure) !== undefined;
+  const ofFailure = failureRows(cause.failure, detail).filter(([name]) => name !== 'scenario' || !isQuoted);
+  return [...ofFailure, ...factsIn(ofTests)];
 }
 
 /** `fails 2 tests`, or for a warning `in 2A/re-election`. */

@@ -22,8 +22,8 @@ export interface CodeParagraph extends Paragraph {
   role?: 'values' | 'around' | 'table' | undefined;
   /** True for the main line of an excerpt. */
   isMain?: boolean;
-  /** True for a line that has a note, such as the outcome of its condition. */
-  hasOutcome?: boolean;
+  /** True for a line that ran together with its subject. */
+  hasRun?: boolean;
   /** True for what only surrounds the evidence. A short error has room for it. */
   isSurplus?: boolean;
 }
@@ -97,11 +97,11 @@ export function excerptParagraphs(
 /**
  * The rows of an excerpt that are not just its surroundings, with all rows on the way to them.
  *
- * @param withConditions true to count every condition that has run. A missing check is most often missing from one of these.
+ * @param withRunLines true to count every line that has run. The mistake is often in a condition well above the subject.
  */
-function evidenceIn(paragraphs: readonly CodeParagraph[], nearOrder: number, withConditions: boolean): Set<Paragraph> {
-  const isEvidence = ({ role, order = 0, hasOutcome }: CodeParagraph) =>
-    role !== 'around' || order <= nearOrder || (withConditions && hasOutcome);
+function evidenceIn(paragraphs: readonly CodeParagraph[], nearOrder: number, withRunLines: boolean): Set<Paragraph> {
+  const isEvidence = ({ role, order = 0, hasRun }: CodeParagraph) =>
+    role !== 'around' || order <= nearOrder || (withRunLines && hasRun);
   const evidence = new Set<Paragraph>(paragraphs.filter(isEvidence));
   for (const { under, together = [] } of evidence)
     for (const each of [under, ...together]) if (each) evidence.add(each);
@@ -241,7 +241,7 @@ function paragraphsOf(
     const isAround = !ofSubjects.includes(line);
     const order = ofSubject + (isAround ? ORDER.around + distance : 0);
     own.order = start + order;
-    if (isAround) Object.assign(own, { role: 'around', hasOutcome: line.note !== undefined });
+    if (isAround) Object.assign(own, { role: 'around', hasRun: line.hasRun === true || line.note !== undefined });
     if (own !== mainRow)
       own.under =
         at === nearest ? gaps.find(({ outer }) => outer === at)?.mark : rows[at + Math.sign(nearest - at)]?.own;

@@ -9,7 +9,7 @@ import type { FindingReason } from '../testkit/lab-test/finding.ts';
 import { belowHeadline, headlineOf } from '../testkit/lab-test/headline-of.ts';
 import { wasStopped } from '../testkit/lab-test/only-repeats.ts';
 import { PANIC_TITLE, TEST_PASSES } from '../testkit/lab-test/test-run.ts';
-import { raisedAt, showScenarioLine } from '../testkit/lab-test/user-scenario.ts';
+import { showScenarioLine } from '../testkit/lab-test/user-scenario.ts';
 import type { FailureReport } from './document.ts';
 import { HIDDEN } from './hide-tests.ts';
 import { type Fact, factsIn, unlistedRule } from './losses.ts';
@@ -53,7 +53,7 @@ export function failureRows(failure: Told, detail: Detail): Fact[] {
     rule: unlistedRule(failure),
     ...observedRows(failure, detail),
     where: isBrief ? testersPlaces(failure) : stack.join('\n'),
-    scenario: scenario && !(rootCause && raisedAt(failure)) ? showScenarioLine(scenario) : undefined,
+    scenario: scenario && showScenarioLine(scenario),
     'short run': isBrief && !needsStory ? undefined : failure.shortRun,
     // Such a warning would be an error without its conditions.
     when: isBrief && reason !== 'advice' ? undefined : failure.conditions,

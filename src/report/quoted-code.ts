@@ -7,7 +7,7 @@ import { raisedAt } from '../testkit/lab-test/user-scenario.ts';
 import type { FailureReport } from './document.ts';
 import { type CodeParagraph, type ExcerptSetting, excerptParagraphs, LAST_START } from './excerpt-paragraphs.ts';
 
-/** No view gets the lines beyond this order. */
+/** The lines beyond this order are too far from their subjects. */
 const ORDER_MAX = LAST_START + 1.5;
 /** Paints nothing. */
 export const PLAIN: ChalkInstance = new Chalk({ level: 0 });
@@ -45,21 +45,24 @@ function singleLines({ lines }: NonNullable<FailureReport['rootCause']>): Excerp
   );
 }
 
+type CodeSetting = Omit<ExcerptSetting, 'isMistakeKnown' | 'place'>;
+
 /** The same as paragraphs. */
-export function codeParagraphs(
-  { excerpts, table, place, mistake }: QuotedCode,
-  setting: Omit<ExcerptSetting, 'isMistakeKnown' | 'place'>,
-): CodeParagraph[] {
-  const all = excerptParagraphs(excerpts, { ...setting, place, isMistakeKnown: mistake !== undefined }, table);
-  return only(all, ({ order = 0 }) => order <= ORDER_MAX);
+export function codeParagraphs(code: QuotedCode, setting: CodeSetting): CodeParagraph[] {
+  return only(allParagraphs(code, setting), ({ order = 0 }) => order <= ORDER_MAX);
 }
 
-/** Leaves out the farthest of what only surrounds the evidence, until the code has no more words than this. The evidence stays. */
-export function withinWords(all: readonly CodeParagraph[], wordsMax: number): CodeParagraph[] {
+/** All the evidence, and as much of its nearest surroundings as keeps the code within so many words. */
+export function briefParagraphs(code: QuotedCode, setting: CodeSetting, wordsMax: number): CodeParagraph[] {
+  const all = allParagraphs(code, setting);
   const upTo = (most: number) => only(all, ({ order = 0, isSurplus }) => !isSurplus || order <= most);
-  const orders = new Set(all.flatMap(({ order, isSurplus }) => (isSurplus ? (order ?? []) : [])));
+  const orders = new Set(all.flatMap(({ order = 0, isSurplus }) => (isSurplus && order <= ORDER_MAX ? order : [])));
   const most = [...orders].sort((a, b) => b - a).find((order) => wordsIn(upTo(order)) <= wordsMax);
   return upTo(most ?? -1);
+}
+
+function allParagraphs({ excerpts, table, place, mistake }: QuotedCode, setting: CodeSetting): CodeParagraph[] {
+  return excerptParagraphs(excerpts, { ...setting, place, isMistakeKnown: mistake !== undefined }, table);
 }
 
 export function wordsIn(paragraphs: readonly Paragraph[]): number {
