@@ -25,9 +25,3 @@ function headLines(complaint: string): string[] {
   const lines = complaint.trimStart().split('\n', LINES_MAX);
   return lines[0]?.trimEnd().endsWith(':') ? lines : lines.slice(0, 1);
 }
-
-/** A complaint without its first line, if that is its whole heading. */
-export function besideHeadline(complaint: string, headline: string): string {
-  const [first, ...rest] = complaint.split('\n');
-  return first === headline ? rest.join('\n') : complaint;
-}

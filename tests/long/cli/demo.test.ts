@@ -16,7 +16,6 @@ test('labs demo tells a stale read in plain words, and the explanation names the
     labs runs the test auction/late-copy, and explains why it fails:
 
     error: highestBid() returned the wrong result
-
     The operations before the wrong result:
       #5    0 ms clerk 0  calls bid(10), which returns in #8
       #9  103 ms faults   hold Copy messages
@@ -28,6 +27,8 @@ test('labs demo tells a stale read in plain words, and the explanation names the
       39 │ GetHighest() {
       40 │   return { amount: copy };
          │                    ──── 10
+      41 │ },
+      on backup at 108 ms, after GetHighest {} from clerk 1
       expected  20
       actual    clerk 1 called highestBid(), which returned 10
 

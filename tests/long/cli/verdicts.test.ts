@@ -33,26 +33,26 @@ describe('labs test', () => {
     const failure = run.stdout.slice(run.stdout.indexOf('\nerror: ') + 1, run.stdout.lastIndexOf('\n\nnext:') + 1);
     const [, replay = ''] = /replay +labs (.+)/.exec(failure) ?? [];
     expect(withEditionAsN(stable(failure, folder))).toMatchInlineSnapshot(`
-      "FAIL 2A/many-elections (costs 2 points): server 6 voted for two candidates in term 2
-        property   one vote per term (safety): a server votes for at most one candidate in a term, even across restarts (Raft §5.2)
-        expected   no vote for candidate 4: server 6 has voted for candidate 3 in term 2
-        actual     server 6 granted its vote to candidate 4 too
-        code       server 6 also votes for candidate 4 in term 2:
-                     DIR/raft/request-vote.ts:19, in onRequestVote (a guess)
-                     17 │ export function onRequestVote(server: Server, args: RequestVoteArgs): RequestVoteReply {
-                     18 │   if (args.term > server.currentTerm) becomeFollower(server, args.term);  → no
-                     19 │   const voteGranted =
-                     20 │     args.term === server.currentTerm && isVoteFree(server, args.candidateId) &&
-                        │         isUpToDate(server, args);
-                     21 │   if (voteGranted) grantVote(server, args.candidateId);  → yes
-                     22 │   return { term: server.currentTerm, voteGranted };
-                     23 │ }
-                     on server 6 at 941 ms, after RequestVote {term: 2, candidateId: 4, lastLogIndex: 0, lastLogTerm:
-                     0} from server 4
-        noticed    event 65, at 940.6 ms of virtual time
-        replay     labs replay 2A/many-elections@1vN --submission DIR
-        hint       at 940.6 ms, server 6 also votes for candidate 4 in term 2
-                   set votedFor on every vote, including a candidate’s vote for itself; deny other candidates while it is set, and clear it only when currentTerm increases (Figure 2, RequestVote)"
+      "error: server 6 voted for two candidates in term 2
+
+      server 6 also votes for candidate 4 in term 2:
+        DIR/raft/request-vote.ts:19, in onRequestVote (a guess)
+        17 │ export function onRequestVote(server: Server, args: RequestVoteArgs): RequestVoteReply {
+        18 │   if (args.term > server.currentTerm) becomeFollower(server, args.term);  → no
+        19 │   const voteGranted =
+        20 │     args.term === server.currentTerm && isVoteFree(server, args.candidateId) && isUpToDate(server, args);
+        21 │   if (voteGranted) grantVote(server, args.candidateId);  → yes
+        22 │   return { term: server.currentTerm, voteGranted };
+        23 │ }
+        on server 6 at 941 ms, after RequestVote {term: 2, candidateId: 4, lastLogIndex: 0, lastLogTerm: 0} from server 4
+
+        expected  no vote for candidate 4: server 6 has voted for candidate 3 in term 2
+        actual    server 6 granted its vote to candidate 4 too
+        hint      set votedFor on every vote, including a candidate’s vote for itself; deny other candidates while it is set, and clear it only when currentTerm increases (Figure 2, RequestVote)
+        fails     2A/many-elections; costs 2 points
+        rule      raft.one-vote-per-term: a server votes for at most one candidate in a term, even across restarts (Raft §5.2)
+        noticed   event 65, at 940.6 ms of virtual time
+        replay    labs replay 2A/many-elections@1vN --submission DIR"
     `);
 
     const replayed = await labs(replay.split(' '));

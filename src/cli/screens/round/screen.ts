@@ -83,7 +83,8 @@ export async function openScreen(
         return [...(isPending(known.run) ? [] : [known]), skippedResult(result.plannedRun, 'interrupted')];
       }),
     stop: progress.stop,
-    finish(document, notes) {
+    finish(whole, notes) {
+      const document = settings.command === 'replay' ? withoutLaterFailures(whole) : whole;
       const causes = causesOf(document);
       // `labs explain 2` means the report that a person has read.
       const isRead = style !== undefined && settings.command !== 'replay';
@@ -112,6 +113,15 @@ export async function openScreen(
       });
     },
   };
+}
+
+/** A replay is about the failure that ends its run. The one that the course's tester meets later has a token of its own. */
+function withoutLaterFailures(document: ReportDocument): ReportDocument {
+  const parts = document.parts.map((part) => ({
+    ...part,
+    tests: part.tests.map(({ courseFailure: _, ...run }) => run),
+  }));
+  return { ...document, parts };
 }
 
 function isCutShort({ parts }: ReportDocument): boolean {

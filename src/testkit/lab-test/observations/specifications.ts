@@ -53,6 +53,6 @@ export const SPECIFICATIONS = {
 };
 
 /** A single operation is in the checker's reason already. */
-export function witnessLines(witness: readonly string[]): string[] {
+function witnessLines(witness: readonly string[]): string[] {
   return witness.length > 1 ? ['witness, with times in ms:', ...witness] : [];
 }

@@ -58,6 +58,7 @@ test('--check-determinism names the first event that differs, and the line', asy
       where     at DIR/raft.ts:6:53
       hint      look for what depends on the machine and not on the events: how deep the stack is when a recursion overflows, how much memory there is
       fails     2A/initial-election; costs 2 points
+      rule      all.determinism: the same submission, test and seed give the same run, event for event
       noticed   event 11, at 30 ms of virtual time
       replay    labs replay 2A/initial-election@1vN --submission DIR
     "
