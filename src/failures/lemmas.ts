@@ -15,8 +15,8 @@ export interface Lemmas {
   store?: Partial<StoreLemmas>;
   /** Follows a failure in a lab that is no store. */
   inquire?(facts: Facts): Inquiry | undefined;
-  /** What the lab's nodes wait for at the end of a hang, beside their calls and RPCs. */
-  waitsIn?(run: RecordedRun): Wait[];
+  /** What has stopped at the end of a hang, as far as only the lab can tell. */
+  waitsIn?(facts: Facts): Wait[];
 }
 
 /** The lemmas of the protocol that replicates the servers. They come first, because a service fails whenever that protocol does. */

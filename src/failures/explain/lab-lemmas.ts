@@ -1,7 +1,6 @@
 import { known } from '../../base/assert.ts';
 import { LABS } from '../../labs/registry.ts';
 import { NO_DATA_RACE } from '../../testkit/lab-test/data-races.ts';
-import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { Lemmas, ProtocolLemmas } from '../lemmas.ts';
 import { type Facts, firstOf } from '../obligations/obligation.ts';
 import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
@@ -36,6 +35,6 @@ export function inquiryInto(facts: Facts): Inquiry | undefined {
   return trail && storeInquiry(trail, STORE);
 }
 
-export function waitsOfLabs(run: RecordedRun): Wait[] {
-  return ALL.flatMap(({ waitsIn }) => waitsIn?.(run) ?? []);
+export function waitsOfLabs(facts: Facts): Wait[] {
+  return ALL.flatMap(({ waitsIn }) => waitsIn?.(facts) ?? []);
 }

@@ -7,7 +7,8 @@ import { isSameField } from '../slice/sources.ts';
 import { byTime, type Execution, endOf, lastOfEach, type Trace } from '../slice/trace.ts';
 import { isHandouts } from '../source/is-handouts.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
-import { lastName, parentsOf, type Stmt } from '../source/syntax.ts';
+import { type Func, lastName, parentsOf, type Stmt } from '../source/syntax.ts';
+import { lastTryOf } from './last-try.ts';
 import type { SeenLine, Wait } from './wait.ts';
 
 const FRAMES_MAX = 4;
@@ -25,12 +26,17 @@ export function executedLines(trace: Trace, { sends, answers, criteria }: Wait):
 }
 
 function ofCriterion(trace: Trace, criterion: Criterion): SeenLine[] {
-  const { event, missing, method, isUnchecked, effect } = criterion;
+  const { event, missing, method, isUnchecked, effect, site } = criterion;
   const step = trace.run.step(event);
   if (step === undefined) return [];
   if (missing) {
     const wanted = missingStmts(trace, step, criterion).filter(({ func }) => effect !== 'propose' || !isOfRaft(func));
     return ofIdle(trace, wanted, step, missing.since);
+  }
+  if (site !== undefined) {
+    const stmt = trace.stmtAt(site);
+    const execution = trace.executionsIn(step).findLast((each) => each.stmt === stmt);
+    return execution ? [lineOf('checks', execution)] : [];
   }
   if (effect === 'sleep') return ofSleeper(trace, step);
   if (method === undefined || isUnchecked) return [];
@@ -106,7 +112,7 @@ export function returnOfPredicate(trace: Trace, condition: Execution): Execution
     .find((each) => each.stmt.kind === 'return' && asked.includes(each.stmt.func));
 }
 
-/** The conditions at which the nearest function on the way to some statements has turned back, since an event. */
+/** The conditions at which the nearest function on the way to some statements has turned back: since an event, or else in its last run. */
 function ofIdle(trace: Trace, wanted: readonly Stmt[], until: RecordedStep, since: number): SeenLine[] {
   let funcs = [...new Set(wanted.map(({ func }) => func))];
   for (let calls = 0; calls < CALLS_MAX; calls++) {
@@ -116,9 +122,24 @@ function ofIdle(trace: Trace, wanted: readonly Stmt[], until: RecordedStep, sinc
       const checks = lastConditions(ran.filter(({ stmt }) => stmt.func === func));
       if (checks.length > 0) return checks.map((each) => lineOf('checks', each));
     }
-    funcs = [...new Set(funcs.flatMap((func) => trace.program.callSitesOf(func).map(({ stmt }) => stmt.func)))];
+    funcs = callersOf(trace, funcs);
   }
-  return [];
+  const example = trace.lastBefore(endOf(until), wanted);
+  const tried = example && lastTryOf(trace, until.node, example);
+  return tried?.hasTurnedBack ? [lineOf('checks', tried.execution)] : [];
+}
+
+function callersOf({ program }: Trace, funcs: readonly Func[]): Func[] {
+  return [...new Set(funcs.flatMap((func) => program.callSitesOf(func).map(({ stmt }) => stmt.func)))];
+}
+
+/** The functions on the way to the effect that a node fails to have. */
+export function funcsTowards(trace: Trace, { criteria }: Wait): Func[] {
+  const criterion = criteria.find(({ missing }) => missing);
+  const step = trace.run.step(criterion?.event);
+  const levels = [criterion && step ? missingStmts(trace, step, criterion).map(({ func }) => func) : []];
+  while (levels.length < CALLS_MAX) levels.push(callersOf(trace, levels.at(-1) ?? []));
+  return levels.flat();
 }
 
 /** The sleep that a step has ended. */

@@ -1,8 +1,6 @@
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import { hasOwnPlace } from '../../testkit/lab-test/test-run.ts';
 import type { Facts } from '../obligations/obligation.ts';
-import type { Question } from '../obligations/question.ts';
-import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
 import { groupName, requestsOf } from '../record/requests.ts';
 import { stateAt } from '../record/saved-state.ts';
@@ -10,9 +8,9 @@ import { callWaits, ignoredValueWaits, isHeard, pendingCalls, serverWaits } from
 import { needlessElections } from './election-waits.ts';
 import { type Group, liveGroups, reachedAt } from './live-groups.ts';
 import { raftWaits } from './raft-waits.ts';
-import { eventBeforeEnd, lastEventOf, lastFault, PATIENCE_MS, type Wait } from './wait.ts';
+import { eventBeforeEnd, isHeldBack, lastEventOf, lastFault, PATIENCE_MS, type Wait } from './wait.ts';
 
-type FindWaits = (run: RecordedRun) => Wait[];
+type FindWaits = (facts: Facts) => Wait[];
 
 const WAITS_MAX = 3;
 const GROUPS_MAX = 3;
@@ -22,12 +20,13 @@ const END = Number.POSITIVE_INFINITY;
 /**
  * Explains what never happened in a run that hangs: who waits for what. Empty for a failure that names its own place.
  *
- * @param ofLabs finds the waits that only a lab knows. They come last.
+ * @param ofLabs finds the waits that only a lab knows. The others are then only their symptoms.
  */
-export function explainStall({ run, code, question }: Facts, ofLabs: FindWaits): Wait[] {
+export function explainStall(facts: Facts, ofLabs: FindWaits): Wait[] {
+  const { run, question } = facts;
   const { cause, evidence } = question;
   if (hasOwnPlace(question) || speaksMaelstrom(run)) return [];
-  return cause === 'ignored-value' ? ignoredValueWaits(run, evidence) : waitsOf(run, code, evidence, ofLabs);
+  return cause === 'ignored-value' ? ignoredValueWaits(run, evidence) : waitsOf(facts, ofLabs);
 }
 
 /** A test may conclude from an operation which never returns that data was lost. */
@@ -42,24 +41,22 @@ function asOfRaft(wait: Wait): Wait {
 }
 
 /** The waits from the outside in: the call that does not return, then whatever that call waits for. */
-function waitsOf(
-  run: RecordedRun,
-  code: ParsedCode | undefined,
-  evidence: Question['evidence'],
-  ofLabs: FindWaits,
-): Wait[] {
+function waitsOf(facts: Facts, ofLabs: FindWaits): Wait[] {
+  const { run, code, question } = facts;
+  const own = ofLabs(facts);
+  if (own.length > 0) return own;
   const pending = pendingCalls(run);
-  // A test may leave a client cut off on purpose, so the one that it names comes first, and then one that is heard.
+  // A test may pause a client or cut it off on purpose, so the one that it names comes first, and then one that is heard.
   const call =
-    pending.find(({ node }) => evidence.some((each) => each.node === node)) ??
-    pending.find(({ node }) => isHeard(run, node)) ??
+    pending.find(({ node }) => question.evidence.some((each) => (each.client ?? each.node) === node)) ??
+    pending.find(({ node }) => isHeard(run, node) && !isHeldBack(run, node, END)) ??
     pending[0];
   const [ofCall, ofRaft] = [call === undefined ? [] : callWaits(run, call), raftWaits(run).map(asOfRaft)];
   // A service waits whenever its Raft does.
   const waits =
     ofRaft.length > 0
       ? [...ofCall.slice(0, 1).map((wait) => (run.isClient(wait.node) ? { ...wait, criteria: [] } : wait)), ...ofRaft]
-      : [...ofCall, ...serverWaits(run).slice(ofCall.length > 1 ? -1 : 0), ...ofLabs(run)];
+      : [...ofCall, ...serverWaits(run).slice(ofCall.length > 1 ? -1 : 0)];
   // A new leader leaves the entries of its predecessor uncommitted, so a needless election may be where the wait began.
   const fault = lastFault(run);
   const isFaultFree = run.record.messages.every(({ sent, lost }) => lost === undefined || sent <= fault);

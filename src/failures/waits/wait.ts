@@ -35,7 +35,10 @@ export interface Wait {
   isOfRaft?: boolean;
   /** Present if a correct server never waits like this: the step that shows it, and the rule if one is known. */
   mistake?:
-    | (Pick<KeyEvent, 'event' | 'rule' | 'effect' | 'field' | 'isUnchecked' | 'isOmission' | 'isBlocked'> & {
+    | (Pick<
+        KeyEvent,
+        'event' | 'rule' | 'site' | 'variable' | 'effect' | 'field' | 'isUnchecked' | 'isOmission' | 'isBlocked'
+      > & {
         action: Action;
       })
     | undefined;
@@ -68,4 +71,12 @@ export function lastFault({ record: { faults, endMs } }: RecordedRun): number {
 export function lastEventOf({ record }: RecordedRun, node: number, until: number = Number.POSITIVE_INFINITY): number {
   const end = Math.min(until, (record.code?.fullAt ?? Number.POSITIVE_INFINITY) - 1);
   return record.steps.findLast((step) => step.node === node && step.event <= end)?.event ?? 0;
+}
+
+/** Has the test paused a node, or changed the speed of its clock, at some time after an event? */
+export function isHeldBack({ record }: RecordedRun, node: number, since: number): boolean {
+  return ['clock', 'pause'].some((kind) => {
+    const last = record.faults.findLast((each) => each.kind === kind && each.groups.flat().includes(node));
+    return last !== undefined && (!last.isRepair || last.event > since);
+  });
 }

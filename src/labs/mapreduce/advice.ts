@@ -12,6 +12,8 @@ export const MAPREDUCE_ADVICE = {
     'a reduce task sorts or groups the pairs of all its files by key, and calls the reduce function once for each key',
   'mapreduce.re-execution/keep-inputs':
     'keep a task’s input files until the job is finished: another worker may have to run the task again',
+  'mapreduce.re-execution/count-once':
+    'ignore the report of a task that is already finished: after a timeout, two workers may report the same task',
   'mapreduce.atomic-output':
     'write to a temporary file whose name does not begin with mr-out, and rename it when it is complete: workers crash, and two may run the same task',
 } as const;

@@ -6,7 +6,7 @@ import { describeStep } from '../../../failures/record/describe-step.ts';
 import { fileOperationsOf } from '../../../failures/record/file-operations.ts';
 import type { Row } from '../../../failures/record/row.ts';
 import { rowAt } from '../../../failures/record/row.ts';
-import { attemptAt, showReply, type TaskAttempt, taskAttemptsOf } from './task-attempts.ts';
+import { attemptAt, showMessage, type TaskAttempt, taskAttemptsOf } from './task-attempts.ts';
 
 export interface FailedJob extends Facts {
   /** The attempt of a task that has failed, or that has made the wrong output. */
@@ -44,9 +44,7 @@ export function touchesInJob({ run, question, attempt }: FailedJob, keyEvents: r
   if (causes.length > 0)
     return causes.flatMap(({ event }) => {
       const { given, node = -1 } = attemptAt(run, event) ?? {};
-      return given?.replied === undefined
-        ? []
-        : rowAt(run, given.replied, `gives ${run.name(node)} ${showReply(run, given)}`);
+      return given === undefined ? [] : rowAt(run, given.sent, `gives ${run.name(node)} ${showMessage(run, given)}`);
     });
   if (attempt === undefined) return [];
   const attempts = taskAttemptsOf(run).filter(({ task }) => task === attempt.task);
@@ -57,7 +55,7 @@ export function touchesInJob({ run, question, attempt }: FailedJob, keyEvents: r
     if (arrival !== undefined) return [rowAt(run, arrival.event, describeStep(run, arrival).text)];
     if (report?.arrived !== undefined) return [];
     if (report !== undefined)
-      return [{ event: report.sent, node, text: `calls ${report.method}, and the call is lost` }];
+      return [{ event: report.sent, node, text: `reports its task in ${report.rpc.method}, and the message is lost` }];
     const hasEnded = run.record.stops.some((stop) => stop.node === node && stop.event >= last.event);
     return [
       {
@@ -69,7 +67,7 @@ export function touchesInJob({ run, question, attempt }: FailedJob, keyEvents: r
   };
   const givingOf = ({ given, node }: TaskAttempt): Row => {
     const times = attempts.length > 2 && given === attempt.given ? ` (${attempts.length} times in all)` : '';
-    return rowAt(run, given.replied ?? 0, `gives ${run.name(node)} ${showReply(run, given)}${times}`);
+    return rowAt(run, given.sent, `gives ${run.name(node)} ${showMessage(run, given)}${times}`);
   };
   return [
     givingOf(attempt),

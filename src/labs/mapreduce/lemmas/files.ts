@@ -16,7 +16,7 @@ import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorde
 import type { TextId } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import type { FailedJob } from './failed-job.ts';
 import { operationsOnKey } from './keys.ts';
-import { attemptAt, showReply, type TaskAttempt, taskAttemptsOf } from './task-attempts.ts';
+import { attemptAt, showMessage, type TaskAttempt, taskAttemptsOf } from './task-attempts.ts';
 
 /** No other file has the name of an output file. */
 export const onlyOutputLooksLikeOutput: Obligation<FailedJob> = ({ run, question: { subject } }) => {
@@ -87,11 +87,11 @@ function overwrite(run: RecordedRun, change: FileOperation): KeyEvent[] | undefi
       kind: 'replaces-file-of-worker',
       file: change.target,
       worker: run.name(other.node),
-      reply: showReply(run, other.given),
+      reply: showMessage(run, other.given),
     };
     return [cause(run, change.event, replaces, { effect: 'rename' })];
   }
-  const what: Action = { kind: 'replaces-file-of-task', file: change.target, task: showReply(run, other.given) };
+  const what: Action = { kind: 'replaces-file-of-task', file: change.target, task: showMessage(run, other.given) };
   return [
     { ...mistake(run, change.event, what, 'mapreduce.sequential-equivalence/own-files'), effect: 'rename' as const },
   ];

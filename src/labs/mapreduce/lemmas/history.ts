@@ -30,10 +30,10 @@ function ofTask(known: Known): History | undefined {
   const { run, code, keyEvents } = known;
   const isKey = (event: number | undefined) => keyEvents.some((each) => each.event === event);
   const attempts = taskAttemptsOf(run);
-  const attempt = attempts.find(({ given, steps }) => isKey(given.replied) || steps.some(({ event }) => isKey(event)));
+  const attempt = attempts.find(({ given, steps }) => isKey(given.sent) || steps.some(({ event }) => isKey(event)));
   if (attempt === undefined) return undefined;
   const marks = leavesOf(run.value(attempt.given.value)).map((leaf) => `[${JSON.stringify(leaf)}]`);
-  const givings = attempts.flatMap(({ task, given }) => (task === attempt.task && run.step(given.replied)) || []);
+  const givings = attempts.flatMap(({ task, given }) => (task === attempt.task && run.step(given.sent)) || []);
   // The step that hands a task out may also finish another one.
   const each = givings.map((step) => pathsMarked(code, [step], marks));
   const paths = each[0]?.filter((path) => each.every((some) => some.some((other) => other.join() === path.join())));

@@ -1,14 +1,25 @@
+import { basename } from 'node:path';
 import { cutMiddle } from '../../../base/cut-middle.ts';
 import type { KeyEvent } from '../../../failures/obligations/key-event.ts';
-import { asMistake, cause, mistake } from '../../../failures/obligations/key-event.ts';
-import { firstOf, type Obligation } from '../../../failures/obligations/obligation.ts';
+import { asConsequence, asMistake, cause, mistake } from '../../../failures/obligations/key-event.ts';
+import { firstOf, type Obligation, stepsOf } from '../../../failures/obligations/obligation.ts';
+import type { Ran } from '../../../failures/own-code/code-of-run.ts';
 import { shorten } from '../../../failures/record/describe-step.ts';
-import { type FileOperation, textOf, writesUpTo } from '../../../failures/record/file-operations.ts';
+import {
+  type FileOperation,
+  fileOperationsOf,
+  showFileOperation,
+  textOf,
+  writesUpTo,
+} from '../../../failures/record/file-operations.ts';
+import type { Focus } from '../../../failures/slice/focus.ts';
 import type { Action } from '../../../testkit/lab-test/actions/action.ts';
+import { isOutputName } from '../../../testkit/lab-test/observations/output-files.ts';
 import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import type { FailedJob } from './failed-job.ts';
-import { attemptAt, showTask, type TaskAttempt, taskAttemptsOf } from './task-attempts.ts';
+import { surplusReport } from './job-steps.ts';
+import { attemptAt, messageIn, showTask, type TaskAttempt, taskAttemptsOf } from './task-attempts.ts';
 
 /** A file as a task has left it. */
 interface Product {
@@ -70,8 +81,10 @@ function readsOneTaskTwice(job: FailedJob, attempt: TaskAttempt): KeyEvent[] | u
   const sources = sourcesOf(job, attempt);
   const all = productsOf(job);
   return firstOf(sources, (source) => {
-    if (sources.filter((each) => each === source).length > 1)
-      return [asMistake(reading(run, attempt, source, { kind: 'reads-file-twice', file: source.naming.target }))];
+    if (sources.filter((each) => each === source).length > 1) {
+      const reads = reading(run, attempt, source, { kind: 'reads-file-twice', file: source.naming.target });
+      return listedTwice(job, attempt, source, reads) ?? [asMistake(reads)];
+    }
     const other = sources.find(
       ({ maker, naming }) => maker.task === source.maker.task && naming.target !== source.naming.target,
     );
@@ -84,8 +97,73 @@ function readsOneTaskTwice(job: FailedJob, attempt: TaskAttempt): KeyEvent[] | u
       otherFile: source.naming.target,
       task: showTask(run, source.maker),
     };
-    return [naming(run, other), reading(run, attempt, other, both)];
+    const reads = reading(run, attempt, other, both);
+    return listedTwice(job, attempt, other, reads) ?? [naming(run, other), reads];
   });
+}
+
+/** A worker that reads the files which its task lists is right. The coordinator has then stored the result of a task twice. */
+function listedTwice(job: FailedJob, attempt: TaskAttempt, read: Product, reads: KeyEvent): KeyEvent[] | undefined {
+  const { run } = job;
+  const copies = sourcesOf(job, attempt).filter(({ maker }) => maker.task === read.maker.task);
+  if (!copies.every((each) => isListed(run, attempt, each))) return undefined;
+  const [stores] = copies.flatMap(({ naming }) => surplusReport(job, attempt.given.sent, basename(naming.target)));
+  return stores && [stores, asConsequence(reads)];
+}
+
+function isListed(run: RecordedRun, { given }: TaskAttempt, { naming }: Product): boolean {
+  return run.record.texts[given.value ?? -1]?.includes(`${basename(naming.target)}"`) === true;
+}
+
+/** The reduce task of a key reads a file of every map task that has emitted the key. */
+export const readsEveryMap: Obligation<FailedJob> = (job) => {
+  const { run, question } = job;
+  const { attempt, step } = reducersOf(job).at(-1) ?? {};
+  if (attempt === undefined || step === undefined) return readsNothing(job);
+  const sources = sourcesOf(job, attempt);
+  const missed = productsOf(job).findLast(
+    ({ hasKey, maker }) => hasKey && maker.report && sources.every((each) => each.maker.task !== maker.task),
+  );
+  // In other designs, the values reach a reduce task in RPCs, or in files that the coordinator has merged.
+  if (missed === undefined || !sources.some(({ hasKey }) => hasKey)) return undefined;
+  const lack = {
+    key: shorten(question.subject ?? null),
+    file: missed.naming.target,
+    task: showTask(run, missed.maker),
+  };
+  if (sources.every((each) => isListed(run, attempt, each)) && !isListed(run, attempt, missed))
+    return [cause(run, attempt.given.sent, { kind: 'omits-file', worker: run.name(attempt.node), ...lack })];
+  const { event } = attempt.files.find(({ operation }) => operation === 'read') ?? step;
+  return [cause(run, event, { kind: 'skips-file', ...lack }, readingIn(job, event))];
+};
+
+/** The statement that reads a file in a step. The ranking would prefer the line that has chosen the kind of task. */
+function readingIn({ run, code }: FailedJob, event: number): Focus {
+  const step = run.step(event);
+  const reads = ({ statement }: Ran) => {
+    const stmt = code?.stmtOf(statement);
+    return stmt !== undefined && code?.program.does(stmt, 'read');
+  };
+  const read = step && code?.ranIn(step).findLast(reads);
+  return code && read ? { site: code.siteOf(read.statement) } : { effect: 'read' };
+}
+
+/** A job that writes its output, although nobody reads what the map tasks have written. */
+function readsNothing(job: FailedJob): KeyEvent[] | undefined {
+  const { run } = job;
+  const all = fileOperationsOf(run);
+  const [example] = productsOf(job);
+  const output = all.find(({ isChange, target }) => isChange && isOutputName(target));
+  const isRead = all.some(({ operation, lastWrite }) => operation === 'read' && lastWrite !== undefined);
+  const given = output && stepsOf(run, output.node, 0, output.event).findLast((step) => messageIn(run, step));
+  if (example === undefined || output === undefined || given === undefined || isRead) return undefined;
+  const tried = all.find(({ node, event, isChange }) => node === output.node && event >= given.event && !isChange);
+  const what: Action = {
+    kind: 'reads-no-result',
+    operation: tried ? showFileOperation(tried) : `goes on to write ${output.target}`,
+    example: example.naming.target,
+  };
+  return [cause(run, (tried ?? given).event, what, { effect: 'read' })];
 }
 
 function naming(run: RecordedRun, { naming: { event, target } }: Product): KeyEvent {
@@ -118,8 +196,10 @@ function calls({ run, question }: FailedJob, { observes = [] }: RecordedStep, to
 
 /** The operations on the way of the failure's key from the map tasks to the output: the reads of its files, and the readers' writes. */
 export function operationsOnKey(job: FailedJob): FileOperation[] {
+  // A second attempt may have emptied a file, and not have written the key yet.
+  const withKey = new Set(productsOf(job).flatMap(({ hasKey, naming }) => (hasKey ? naming.target : [])));
   return taskAttemptsOf(job.run).flatMap((attempt) => {
-    const names = sourcesOf(job, attempt).flatMap(({ hasKey, naming }) => (hasKey ? naming.target : []));
+    const names = sourcesOf(job, attempt).flatMap(({ naming: { target } }) => (withKey.has(target) ? target : []));
     return names.length === 0 ? [] : attempt.files.filter(({ isChange, name }) => isChange || names.includes(name));
   });
 }

@@ -10,21 +10,26 @@ import {
   exitWhenFinished,
   jobCompletion,
   oneReducePerKey,
+  parallelMaps,
+  parallelReduces,
+  reduceAfterMaps,
   reExecution,
+  runOnce,
   sequentialEquivalence,
   stableOutput,
 } from '../contract.ts';
+import { givesTaskOnce, keepsWorkersBusy, reducesAfterMaps } from './assignments.ts';
 import { callsKnownMethods } from './calls.ts';
 import { type FailedJob, failedJobOf, touchesInJob } from './failed-job.ts';
 import { filesStayIntact, onlyOutputLooksLikeOutput, outputAppearsWhole } from './files.ts';
 import { historyOfJob } from './history.ts';
-import { coordinatorWaits } from './job-steps.ts';
-import { reducesKeyOnce } from './keys.ts';
+import { jobWaits } from './job-waits.ts';
+import { readsEveryMap, reducesKeyOnce } from './keys.ts';
 import { endsWhenDone, runsGivenTask } from './order.ts';
 
 /** The tasks that the workers run decide what their files hold, and the files decide what a reduce task writes. */
 const INPUT: Proof<FailedJob> = [runsGivenTask, filesStayIntact];
-const OUTPUT: Proof<FailedJob> = [...INPUT, reducesKeyOnce, endsWhenDone];
+const OUTPUT: Proof<FailedJob> = [...INPUT, reducesKeyOnce, reducesAfterMaps, readsEveryMap, endsWhenDone];
 const COMPLETION: Proof<FailedJob> = [...INPUT, endsWhenDone];
 /** By the name of a property. */
 const PROOFS: Readonly<Record<string, Proof<FailedJob>>> = {
@@ -36,9 +41,13 @@ const PROOFS: Readonly<Record<string, Proof<FailedJob>>> = {
   [exitWhenFinished.name]: [endsWhenDone],
   [jobCompletion.name]: COMPLETION,
   [reExecution.name]: COMPLETION,
+  [reduceAfterMaps.name]: [reducesAfterMaps],
+  [runOnce.name]: [runsGivenTask, givesTaskOnce],
+  [parallelMaps.name]: [keepsWorkersBusy],
+  [parallelReduces.name]: [keepsWorkersBusy],
 };
 
-export const lemmas: Lemmas = { inquire, waitsIn: coordinatorWaits };
+export const lemmas: Lemmas = { inquire, waitsIn: jobWaits };
 
 function inquire(facts: Facts): Inquiry | undefined {
   const job = failedJobOf(facts);
@@ -57,7 +66,10 @@ function inquire(facts: Facts): Inquiry | undefined {
 function brokenIn(job: FailedJob): readonly KeyEvent[] | undefined {
   const { property, stack } = job.question;
   // A process that crashes or gives up may have been handed the wrong task or files.
-  return firstBroken([callsKnownMethods, ...(stack ? INPUT : []), ...(PROOFS[property] ?? [])], job);
+  return firstBroken(
+    [callsKnownMethods, ...(stack ? [...INPUT, reducesAfterMaps] : []), ...(PROOFS[property] ?? [])],
+    job,
+  );
 }
 
 /** The first and the last key are each taken for the one whose output is wrong. */

@@ -1,6 +1,6 @@
 // What the workers and the coordinator of a MapReduce job do.
 
-import { showTimes } from '../../../base/show-number.ts';
+import { showNumber, showTimes } from '../../../base/show-number.ts';
 import type { TaskKind } from '../../../sdk/programs/worker.ts';
 import { type FileChange, showChange } from '../observations/job-output.ts';
 import type { Task } from '../observations/job-state.ts';
@@ -17,6 +17,22 @@ const ENDS: Readonly<Record<Task['state'], string>> = {
 
 function although(openTask: string | undefined): string {
   return openTask === undefined ? '' : `, although ${openTask} has not been reported`;
+}
+
+/** A task that a worker has had before. */
+type Earlier = { task: string; earlier: NodeName; afterMs: number; isFinished: boolean };
+
+function showEarlier({ earlier, afterMs, isFinished }: Earlier): string {
+  return isFinished
+    ? `although ${earlier} has finished it`
+    : `${showNumber(afterMs / 1_000, 1)} s after ${earlier} got it`;
+}
+
+/** The file in which a map task has left a key. */
+type Result = { key: string; file: string; task: string };
+
+function showResult({ key, file, task }: Result): string {
+  return `${file}, into which ${task} has put ${key}`;
 }
 
 export const JOB_ACTIONS = {
@@ -61,6 +77,19 @@ export const JOB_ACTIONS = {
   'reads-file-twice': ({ file }: { file: string }) => `reads ${file} twice`,
   'reads-task-twice': ({ file, otherFile, task }: { file: string; otherFile: string; task: string }) =>
     `reads ${file}, and has read ${otherFile}: both come from ${task}`,
+  'skips-file': (result: Result) => `reads the files of its task without ${showResult(result)}`,
+  'omits-file': (result: Result & { worker: NodeName }) =>
+    `gives ${result.worker} a list of files without ${showResult(result)}`,
+  'reads-no-result': ({ operation, example }: { operation: string; example: string }) =>
+    `${operation}, and no task reads the files of the map tasks, such as ${example}`,
+  'gives-task-again': (again: Earlier & { worker: NodeName }) =>
+    `gives ${again.worker} ${again.task}, ${showEarlier(again)}`,
+  'takes-task-back': (back: Earlier & { change: string }) =>
+    `takes ${back.task} back, ${showEarlier(back)}: ${back.change}`,
+  'gives-reduce-task': ({ worker, open }: { worker: NodeName; open: string }) =>
+    `gives ${worker} a reduce task${although(open)}`,
+  'withholds-task': ({ reply, worker, task }: { reply: string; worker: NodeName; task: string }) =>
+    `replies ${reply} to ${worker}, although nobody has begun ${task}`,
   'runs-earlier-task': ({ reply, task, field, value }: { reply: string; task: string; field: string; value: string }) =>
     `is given ${reply}, but reads ${task}, as for ${field} ${value} of its last task`,
   'dismisses-worker': ({ reply, worker, open }: { reply: string; worker: NodeName; open: string | undefined }) =>

@@ -16,7 +16,7 @@ test('a reply from another worker gives no task', () => {
       { event: 4, node: 1, atMs: 4, told: 'timer', requests: [{ operation: 'write', args: 3 }] },
     ],
   });
-  expect(taskAttemptsOf(run).map(({ given }) => given.method)).toEqual(['GetTask']);
+  expect(taskAttemptsOf(run).map(({ given }) => given.rpc.method)).toEqual(['GetTask']);
 });
 
 test('a reduce task that reads no file is not taken for the rest of a map task', () => {
@@ -42,4 +42,28 @@ test('a reduce task that reads no file is not taken for the rest of a map task',
     ],
   });
   expect(taskAttemptsOf(run).map(({ kind }) => kind)).toEqual(['map', 'reduce']);
+});
+
+test.each([
+  ['its reply is the report', ['map-begin', 'map-end'], 3],
+  ['a reply from within the map function is none', ['map-begin'], undefined],
+])('if the coordinator calls a worker with a task, %s', (_, topics, reportedIn) => {
+  const run = new RecordedRun({
+    nodes: [{ name: 'coordinator' }, { name: 'worker 0' }],
+    texts: ['{"map":0}', '"a.txt"'],
+    messages: [{ from: 0, to: 1, method: 'RunMap', args: 0, value: 0, sent: 1, arrived: 2, replied: 2, returned: 3 }],
+    steps: [
+      {
+        event: 2,
+        node: 1,
+        atMs: 2,
+        told: 'rpc',
+        message: 0,
+        observes: topics.map((topic) => ({ topic, value: 1 })),
+        requests: [{ operation: 'list', args: 1 }],
+        replies: [0],
+      },
+    ],
+  });
+  expect(taskAttemptsOf(run).map(({ given, report }) => [given.sent, report?.arrived])).toEqual([[1, reportedIn]]);
 });

@@ -9,6 +9,11 @@ const GIVES_UP = {
   'tasks[id].isDone = true;': '',
 };
 const NO_TIMEOUT = { 'idle.push(task)': '{}' };
+const READS_NOTHING = { 'i < nMap': 'i < 0' };
+const EXITS_AFTER_COORDINATOR = {
+  'if (reply === undefined || reply.exit) return;': 'if (reply === undefined) process.exit(1);',
+};
+const NEVER_DONE = { "done: () => phase === 'done'": 'done: () => false' };
 
 async function failureOf(changes: Record<string, string>, name: string) {
   const id = `mapreduce/${name}`;
@@ -33,6 +38,20 @@ test.each([
   ],
   ['workers die that have got all their replies', 'unreliable', DIES_AFTER_MAP, 'job-completion', 'error-exit'],
   ['workers give up when a reply is lost', 'unreliable', GIVES_UP, 'job-completion', 'job-late'],
+  [
+    'workers exit with an error after the coordinator of an empty job',
+    'straggler',
+    { ...READS_NOTHING, ...EXITS_AFTER_COORDINATOR },
+    'sequential-equivalence',
+    'wrong-output',
+  ],
+  [
+    'the output is wrong, and the coordinator never exits',
+    'wc',
+    { "key + ' '": "key + ': '", ...NEVER_DONE },
+    'sequential-equivalence',
+    'wrong-output',
+  ],
 ])('if %s, the failure of %s tells it', async (_, name, changes, rule, kind) => {
   expect(await failureOf(changes, name)).toMatchObject({ rule: `mapreduce.${rule}`, observation: { kind } });
 });
