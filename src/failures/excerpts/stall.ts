@@ -22,7 +22,7 @@ export function ofStall(
   return [...passages.filter((each) => !asides.includes(each)), ...asides];
 }
 
-/** The main line of a wait is its last condition, or else the line at which it waits or sends. */
+/** The main line of a wait is its last condition, or else the line at which it waits, its loop, or its RPC. */
 function ofFact({ text, lines }: StallFact, { files }: Known, traced: Traced | undefined): Passage[] {
   const executed = traced?.full.stall.flatMap((each) => each.lines) ?? [];
   const subjects = lines.flatMap(({ role, note, ...place }) =>
@@ -32,10 +32,11 @@ function ofFact({ text, lines }: StallFact, { files }: Known, traced: Traced | u
       return { file, line, role, note: role === 'waits' ? `waits ${note ?? 'here'}` : note, execution };
     }),
   );
-  const main = subjects.findLast(({ execution }) => execution?.outcome !== undefined) ?? subjects[0];
-  if (main === undefined) return [];
   // Further stacks are those of a server's other goroutines, which mostly sleep.
   const waiter = subjects.find(({ role }) => role === 'waits');
+  const loop = subjects.find(({ role }) => role === 'loop');
+  const main = subjects.findLast(({ execution }) => execution?.outcome !== undefined) ?? waiter ?? loop ?? subjects[0];
+  if (main === undefined) return [];
   const others = subjects.filter((each) => each !== main && (each.role !== 'waits' || each === waiter));
   return [
     { lead: text, subjects: [main] },

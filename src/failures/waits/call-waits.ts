@@ -9,8 +9,8 @@ import { groupOf } from '../record/raft-calls.ts';
 import { type Attempts, attemptsOf, groupName, pendingOf } from '../record/requests.ts';
 import { msAt, timeOf } from '../record/row.ts';
 import type { Criterion } from '../slice/focus.ts';
-import { configurationIn } from '../store/shard-groups.ts';
 import {
+  announcedIn,
   deposalAfter,
   describeDeposal,
   describeSeries,
@@ -78,7 +78,7 @@ export function callWaits(run: RecordedRun, step: RecordedStep): Wait[] {
   const latest = Math.min(eventBeforeEnd(run, LATEST.ms), own.at(-LATEST.rpcs)?.sent ?? 0);
   const since = Math.min(Math.max(windowOf(run), run.isClient(node) ? latest : 0), own.at(-1)?.sent ?? 0);
   // A clerk rightly keeps asking for the configuration.
-  const isPoll = ({ last }: Series) => configurationIn(run.value(last.value)) !== undefined;
+  const isPoll = ({ last }: Series) => announcedIn(run, last.value) !== undefined;
   const recent = own.filter(({ sent }) => sent >= since);
   const all = seriesOf(run, recent);
   const polls = all.filter(isPoll);

@@ -1,15 +1,13 @@
 import { showNumber, showTimes } from '../../base/show-number.ts';
-import { MARK } from '../../harness/nodes/variables/line-log.ts';
-import { UNREAD } from '../../harness/nodes/variables/value.ts';
 import { type Action, describeAction } from '../../testkit/lab-test/actions/action.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { nameOf } from '../record/describe-step.ts';
-import { candidaciesIn, type RaftCall, raftCalls, understands } from '../record/raft-calls.ts';
+import { candidaciesIn, type RaftCall, understands } from '../record/raft-calls.ts';
 import { msAt, timeOf } from '../record/row.ts';
-import { SlicedRun } from '../slice/sliced-run.ts';
 import { describeSeries, lastEnded, reactionTo, receiverOf, seriesOf } from './exchange.ts';
 import { type Group, liveGroups, notSending, TIMEOUT_MS_MAX } from './live-groups.ts';
+import { silentServer } from './silent-server.ts';
 import { eventBeforeEnd, PATIENCE_MS, type Wait } from './wait.ts';
 
 const WINNING = { effect: 'role', field: 'isLeader', isUnchecked: true } as const;
@@ -29,8 +27,8 @@ export function electionWaits(group: Group): Wait[] {
   const elections = candidaciesIn(calls);
   const won = wonInVain(group, elections);
   if (won !== undefined) return [won];
-  const idle = present.find((node) => !elections.flat().some(({ from, sent }) => from === node && sent > overdue));
-  return [...(idle === undefined ? [] : [startsNoElection(group, idle)]), ...notWinning(group, elections)];
+  const silent = silentServer(run, present, since);
+  return [...(silent ? [silent] : []), ...notWinning(group, elections)];
 }
 
 function wonInVain({ run, servers }: Group, elections: readonly (readonly RaftCall[])[]): Wait | undefined {
@@ -59,68 +57,6 @@ function wonInVain({ run, servers }: Group, elections: readonly (readonly RaftCa
         ? undefined
         : { event: last.event, action, rule: 'raft.leader-needs-a-majority', ...WINNING },
   };
-}
-
-/** A server whose election timeout does not elapse. It may not reset its timer for RPCs that it rejects. */
-function startsNoElection({ run, calls, since }: Group, node: number): Wait {
-  const quiet = calls.findLast(({ from }) => from === node)?.sent ?? since;
-  const criteria = [notSending(run, { node, since: quiet }, 'vote')];
-  const overdue = eventBeforeEnd(run, TIMEOUT_MS_MAX);
-  const heard = raftCalls(run).filter(({ to, replied = 0 }) => to === node && replied > overdue);
-  const last = run.record.steps.findLast((step) => step.node === node && step.told !== 'call');
-  const isOverdue = overdue > 0 && quiet <= overdue && heard.every(({ isAccepted }) => isAccepted === false);
-  const [first] = heard;
-  // A leader may have stopped its timer. Then a changed variable does not show that there is a timer to reset.
-  const lastElection = raftCalls(run).findLast(({ kind, from }) => kind === 'vote' && from === node)?.sent ?? 0;
-  const lastBoot = run.record.steps.findLast((step) => step.node === node && step.told === 'boot')?.event ?? 0;
-  const led = run.changesOf(node).findLast(({ at, role }) => role?.isLeader && at > Math.max(lastElection, lastBoot));
-  // A run that was recorded without statements is judged by its RPCs alone.
-  const resets = (event: number) =>
-    (run.record.code === undefined || hasSignOfReset(run, event)) && (led === undefined || usesClock(run, event));
-  if (isOverdue && first?.replied !== undefined && heard.length >= TIMES_MIN && resets(first.replied)) {
-    const action: Action = {
-      kind: 'waits-while-rejecting',
-      isVote: first.kind === 'vote',
-      from: run.name(first.from),
-      rpc: first.name,
-    };
-    return {
-      node,
-      text: describeAction(action),
-      criteria,
-      mistake: { event: first.replied, action, rule: 'raft.leader-election/reset-timer', effect: 'clock' },
-    };
-  }
-  const isMute = run.record.messages.every(({ from }) => from !== node);
-  const ledIn = heard.length > 0 ? led?.role?.term : undefined;
-  // The text may be shown at the time of the server's last step.
-  const hasRunLater = last !== undefined && last.atMs > msAt(run, lastBoot);
-  const action: Action = isMute
-    ? { kind: 'never-sends', isAtStart: !hasRunLater }
-    : { kind: 'starts-no-election', sinceMs: msAt(run, quiet), ledIn };
-  const isAlone = isOverdue && last !== undefined && calls.every(({ sent }) => sent <= overdue);
-  return {
-    node,
-    text: describeAction(action),
-    criteria,
-    mistake: isAlone
-      ? { event: last.event, action, rule: 'raft.leader-election/start-election', isOmission: true }
-      : undefined,
-  };
-}
-
-function usesClock(run: RecordedRun, event: number): boolean {
-  const step = run.step(event);
-  return step !== undefined && run instanceof SlicedRun && run.sources.trace.code.hasEffect(step, 'clock');
-}
-
-/** True if a step was seen to change a variable, to set a timer, or to wake another goroutine that could. */
-function hasSignOfReset(run: RecordedRun, event: number): boolean {
-  const { ran = -1, changes = [] } = run.step(event) ?? {};
-  const path = run.record.code?.paths[ran] ?? '';
-  const hasWoken = path.trim().split(' ').slice(1, -1).includes(String(MARK.switch));
-  const hasChanged = changes.some(([, value]) => value !== UNREAD);
-  return hasWoken || hasChanged || run.record.steps.some(({ setBy }) => setBy === event);
 }
 
 /** The elections of the last candidate, and the answer of a voter. */

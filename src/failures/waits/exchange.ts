@@ -69,9 +69,16 @@ function endOf(run: RecordedRun, message: RecordedMessage, recent: number): End 
   return isRefusal(run, message) ? 'refused' : 'answered';
 }
 
-function errorOf(run: RecordedRun, { value }: RecordedMessage): string | undefined {
+function errorOf(run: RecordedRun, { value }: { value?: TextId | undefined }): string | undefined {
+  // The controller's replies have this flag in the handout.
+  if (field(run.value(value), 'wrongLeader') === true) return 'WrongLeader';
   const error = field(run.value(value), 'err') ?? field(run.value(value), 'error');
   return typeof error === 'string' && !/^(ok)?$/i.test(error) ? error : undefined;
+}
+
+/** The configuration in a reply. In Go, a reply with an error has an empty one, which says nothing. */
+export function announcedIn(run: RecordedRun, value: TextId | undefined): ReturnType<typeof configurationIn> {
+  return errorOf(run, { value }) === undefined ? configurationIn(run.value(value)) : undefined;
 }
 
 function isRefusal(run: RecordedRun, message: RecordedMessage): boolean {
@@ -91,7 +98,7 @@ export function describeSeries(run: RecordedRun, series: readonly Series[]): str
       lost: isDown ? 'failed: down' : 'failed: unreachable',
     }[end as string];
     const show = (value: TextId | undefined) => {
-      const { num } = configurationIn(run.value(value)) ?? {};
+      const { num } = announcedIn(run, value) ?? {};
       return num === undefined ? showValue(run.spelled(value)) : `configuration ${num}`;
     };
     const reply = show(last.value);

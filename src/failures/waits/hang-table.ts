@@ -7,11 +7,11 @@ import type { Row } from '../record/row.ts';
 import { timeOf } from '../record/row.ts';
 import type { Table } from '../record/table.ts';
 import { TABLE_ROWS_MAX } from '../record/table.ts';
-import { configurationIn, onlyAsks, serverGroupsOf } from '../store/shard-groups.ts';
+import { onlyAsks, serverGroupsOf } from '../store/shard-groups.ts';
 import { shardStateOf, shardVariablesOf } from '../store/shard-states.ts';
 import type { Trail } from '../trail/trail.ts';
 import { serverWaits } from './call-waits.ts';
-import { describeSeries } from './exchange.ts';
+import { announcedIn, describeSeries } from './exchange.ts';
 import { lastEventOf, lastFault, type Series, type Wait } from './wait.ts';
 
 const OTHERS_MAX = 2;
@@ -30,7 +30,7 @@ export function hangTableOf({ run, code, question, key, marks }: Trail, waits: r
   const shard = key === undefined ? undefined : marks[1]?.slice(1, -1);
   const ofSeries = (each: Series): Row => {
     const { sent, returned, failed, value } = each.last;
-    const owner = configurationIn(run.value(value))?.owners[Number(shard)];
+    const owner = announcedIn(run, value)?.owners[Number(shard)];
     const text = describeSeries(run, [each]) + (owner === undefined ? '' : `; it gives shard ${shard} to gid ${owner}`);
     return { event: returned ?? failed ?? sent, node: step.node, text };
   };

@@ -6,6 +6,8 @@ export const RAFT_ADVICE = {
   // Elections
   'raft.leader-election/start-election':
     'a follower or candidate starts an election whenever its election timeout elapses without hearing from a leader (Figure 2, Followers and Candidates)',
+  'raft.leader-election/restart-timer':
+    'a leader that becomes a follower needs a running election timer again (Figure 2, Followers)',
   'raft.leader-election/wait-for-timeout':
     'a candidate that has lost waits a full election timeout before it starts another election (Raft §5.2)',
   'raft.leader-election/random-timeout':

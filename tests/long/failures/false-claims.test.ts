@@ -20,7 +20,7 @@ const WHOLE = { rows: Number.POSITIVE_INFINITY, columns: undefined };
 test('a deposed leader without a timer is not accused of resetting it', async () => {
   const bug = inFile('raft/roles.ts')('    server.electionTimer.restart();\n  }', '  }');
   const screen = await screenOf('raft/persistence/figure-8-commit', [bug]);
-  expect(screen).toMatch(/starts no election after it was the leader of term \d/);
+  expect(screen).toMatch(/has started no election since it was deposed/);
   expect(screen).not.toMatch(/while such RPCs keep arriving|timer only/);
 });
 

@@ -53,8 +53,16 @@ export const ELECTION_ACTIONS = {
   'waits-while-rejecting': ({ isVote, from, rpc }: { isVote: boolean; from: NodeName; rpc: string }) =>
     `${isVote ? `denies ${from} its vote` : `rejects ${rpc} from a stale leader`}, and never starts an election while such RPCs keep arriving`,
   'never-sends': ({ isAtStart }: { isAtStart: boolean }) => `${isAtStart ? 'starts and ' : ''}never sends an RPC`,
-  'starts-no-election': ({ sinceMs, ledIn }: { sinceMs: number; ledIn: number | undefined }) =>
-    `starts no election after ${ledIn === undefined ? `${showNumber(sinceMs, 0)} ms` : `it was the leader of term ${ledIn}`}`,
+  'starts-no-election': ({
+    sinceMs,
+    isDeposed,
+    hasRunAsLeader,
+  }: {
+    sinceMs: number;
+    isDeposed: boolean;
+    hasRunAsLeader: boolean;
+  }) =>
+    `has started no election since ${isDeposed ? 'it was deposed at ' : ''}${showNumber(sinceMs, 0)} ms${hasRunAsLeader ? '; its election code last ran while it was leader' : ''}`,
   'deposes-leader': ({ afterMs }: { afterMs: number }) =>
     `starts an election ${showNumber(afterMs)} ms after the last RPC from its leader`,
   'leads-silently': ({ ms, awaited }: { ms: number; awaited: { from: NodeName; rpc: string } | undefined }) =>

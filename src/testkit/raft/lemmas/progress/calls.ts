@@ -1,9 +1,12 @@
 import { asCause, asConsequence, mistake } from '../../../../failures/obligations/key-event.ts';
 import { firstOf, type Obligation, stepsOf } from '../../../../failures/obligations/obligation.ts';
+import type { Question } from '../../../../failures/obligations/question.ts';
 import { field } from '../../../../failures/record/describe-step.ts';
+import { understands } from '../../../../failures/record/raft-calls.ts';
 import { callWaits, isOfServer, pendingCalls } from '../../../../failures/waits/call-waits.ts';
 import { electionWaits, needlessElections } from '../../../../failures/waits/election-waits.ts';
 import { liveGroups } from '../../../../failures/waits/live-groups.ts';
+import { silentServer } from '../../../../failures/waits/silent-server.ts';
 import { PATIENCE_MS, type Wait } from '../../../../failures/waits/wait.ts';
 import type { Action } from '../../../lab-test/actions/action.ts';
 import { isSeenLeader, type RecordedRun } from '../../../lab-test/observed-run/recorded-run.ts';
@@ -37,10 +40,20 @@ export const leaderAcceptsCommands: Obligation = ({ run }) =>
  * If there is no leader, a server starts an election, and a candidate with a majority becomes leader. A failure with a place has a
  * warning that says why RPCs are not sent.
  */
-export const electionsBegin: Obligation = ({ run, question: { stack } }) => {
-  const waits = liveGroups(run).flatMap((group) => (group.leader === undefined && !stack ? electionWaits(group) : []));
-  return firstMistake(run, waits.filter(isBeyondTiming));
+export const electionsBegin: Obligation = ({ run, question }) => {
+  if (question.stack) return undefined;
+  const waits = liveGroups(run).flatMap((group) => (group.leader === undefined ? electionWaits(group) : []));
+  // A server that only answers completes a majority, too, although it belongs to no live group.
+  const awaited = understands(run, 'vote') ? silentServer(run, awaitedCandidates(run, question), 0) : undefined;
+  return firstMistake(run, [...waits.filter(isBeyondTiming), ...(awaited ? [awaited] : [])]);
 };
+
+/** The servers from which the test has expected an election. */
+function awaitedCandidates({ record }: RecordedRun, { observation }: Question): number[] {
+  const named =
+    observation?.kind === 'no-leader' ? observation.among : observation?.kind === 'no-election' ? [observation] : [];
+  return record.nodes.flatMap(({ name }, node) => (named.some((each) => each.node === name) ? node : []));
+}
 
 /** A leader sends heartbeats, also while it waits for a reply. */
 export const leaderSendsHeartbeats: Obligation = ({ run }) =>
