@@ -66,7 +66,7 @@ function ofRefusal(traced: Traced, { run }: Trail): Passage[] {
   const { waits } = traced.full;
   const { answers, text } = waits.findLast((each) => each.answers !== undefined) ?? {};
   const request = requestsOf(run).find(({ sent, to }) => sent === answers?.sent && to === answers.to);
-  if (!request || FINAL.test(String(request.err)) || waits.some(({ isOfRaft }) => isOfRaft)) return [];
+  if (!request || FINAL.test(String(request.err)) || waits.some((each) => each.isOfRaft ?? each.isOfMove)) return [];
   const rest = ofWaits(traced, 'server').map((each, at) => (at === 0 ? { subjects: each.subjects } : each));
   const refusal = refusalOf(traced.sources.trace, request, `${run.name(request.to)} ${text}`);
   // Without the name of an error, the reply may be meant as a success, which the clerk fails to see.

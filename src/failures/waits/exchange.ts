@@ -56,7 +56,7 @@ function isRetried(run: RecordedRun, message: RecordedMessage, all: readonly Rec
   return returned !== undefined && all.some((each) => each.args === args && each.sent >= returned);
 }
 
-function endOf(run: RecordedRun, message: RecordedMessage, recent: number): End | undefined {
+export function endOf(run: RecordedRun, message: RecordedMessage, recent: number): End | undefined {
   const { to, sent, arrived, replied, lost } = message;
   if (arrived === undefined) return lost === undefined ? undefined : 'lost';
   if (replied === undefined) {

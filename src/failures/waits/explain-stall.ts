@@ -8,6 +8,7 @@ import { callWaits, ignoredValueWaits, isHeard, pendingCalls, serverWaits } from
 import { needlessElections } from './election-waits.ts';
 import { type Group, liveGroups, reachedAt } from './live-groups.ts';
 import { raftWaits } from './raft-waits.ts';
+import { stoppedMove } from './shard-move.ts';
 import { eventBeforeEnd, isHeldBack, lastEventOf, lastFault, PATIENCE_MS, type Wait } from './wait.ts';
 
 type FindWaits = (facts: Facts) => Wait[];
@@ -66,7 +67,13 @@ function waitsOf(facts: Facts, ofLabs: FindWaits): Wait[] {
       ? needlessElections(run).map(asOfRaft)
       : [];
   const ofGroups = ofRaft.length > 0 || waits.length === 0 || !code ? [] : groupWaits(run).slice(0, GROUPS_MAX);
-  return [...[...elections, ...waits].slice(0, WAITS_MAX), ...ofGroups];
+  const move = ofRaft.length + ofGroups.length === 0 ? moveBehind(facts, waits) : undefined;
+  return [...(move ? [move] : []), ...[...elections, ...waits].slice(0, WAITS_MAX), ...ofGroups];
+}
+
+function moveBehind({ run, code }: Facts, [first]: readonly Wait[]): Wait | undefined {
+  const [series] = first?.call?.series ?? [];
+  return series?.end === 'refused' ? stoppedMove(run, code, series.last) : undefined;
 }
 
 /** The leaders of groups that move shards by themselves, and sit on entries of an earlier term. */

@@ -33,6 +33,8 @@ export interface Wait {
   call?: { step: RecordedStep; series: readonly Series[] };
   /** Does a Raft group wait, and not a service on top of it? */
   isOfRaft?: boolean;
+  /** Does it tell where the move of a shard has stopped? */
+  isOfMove?: true;
   /** Present if a correct server never waits like this: the step that shows it, and the rule if one is known. */
   mistake?:
     | (Pick<
