@@ -43,7 +43,7 @@ export function keyHistoryOf(trail: Trail, code: ParsedCode, story: KeyStory): H
   const isBeside = ({ step }: KeyChange) => again !== undefined && [first?.step, again.step].includes(step);
   const next = first ? undefined : ofKey.find(({ step }) => step.event > (write?.end ?? Number.NaN));
   const since = first ? ofKey.slice(ofKey.indexOf(first)) : ofKey;
-  const last = again || turn || next || leftBehind ? [] : since.slice(link ? -1 : -LAST_CHANGES);
+  const last = again || turn || next || leftBehind || link ? [] : since.slice(-LAST_CHANGES);
   // A move that repeats an earlier one is told with that one.
   const twin = ofKey.findLast((each) => each !== turn && each.carrier && each.carrier.left === turn?.carrier?.left);
   // The row of a second store has the old value of the clerk's entry.
