@@ -38,7 +38,7 @@ const PIPE_COLUMNS = 140;
 const ORDER = {
   table: 0.25,
   laterTable: 1.5,
-  shortTable: 3.5,
+  shortTable: 2.9,
   values: 0.5,
   subject: 1,
   context: 3,
@@ -54,7 +54,7 @@ const NEAR_ORDER = 4;
 /** A guess after so many excerpts is no evidence. */
 const EARLY_GUESSES = 2;
 
-/** Beside a known mistake, a table of this size says more than the third line around a subject. */
+/** Beside a known mistake, a table of this size says more than the second line around a subject. */
 const SHORT_TABLE_ROWS = 5;
 
 /** A taller table may not fit a small window, so it does without its events if these would add rows. */
