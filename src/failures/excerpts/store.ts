@@ -7,7 +7,7 @@ import { senderOf } from '../slice/messages.ts';
 import { fieldsIn } from '../slice/state.ts';
 import type { Trace } from '../slice/trace.ts';
 import type { Effect } from '../source/effects.ts';
-import { linkOf } from '../store/link.ts';
+import { linkOf } from '../store/link-of.ts';
 import { onlyAsks } from '../store/shard-groups.ts';
 import { wrongRestoreOf } from '../store/wrong-restore.ts';
 import { describeMismatch, mismatchOf } from '../trail/replicas.ts';

@@ -17,7 +17,7 @@ import type { Carrier } from './carrier.ts';
 import { type Entry, isPlainWrite } from './entries.ts';
 import { type KeyChange, keyChangesOf } from './key-changes.ts';
 import type { KeyStory } from './key-story.ts';
-import { linkOf } from './link.ts';
+import { linkOf } from './link-of.ts';
 import { rowsOfLink } from './link-rows.ts';
 import { groupLabel } from './shard-groups.ts';
 

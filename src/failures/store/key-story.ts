@@ -8,7 +8,7 @@ import type { Trail } from '../trail/trail.ts';
 import type { Carrier } from './carrier.ts';
 import { type GroupChange, groupChangesOf } from './group-changes.ts';
 import { type KeyChange, keyChangesOf } from './key-changes.ts';
-import { linkOf } from './link.ts';
+import { linkOf } from './link-of.ts';
 import { emptyTransferAfter, isOverwrite, unreadValue } from './missing-value.ts';
 
 /** What has become of a key before an operation returned a wrong result. */

@@ -9,7 +9,7 @@ import type { Trail } from '../trail/trail.ts';
 import { keyChangesOf } from './key-changes.ts';
 import { describeEnd, keyHistoryOf, rowsOfEntries } from './key-history.ts';
 import { type KeyStory, keyStoryOf, writeBehind } from './key-story.ts';
-import { linkOf } from './link.ts';
+import { linkOf } from './link-of.ts';
 import { rowsOfLink } from './link-rows.ts';
 import { groupLabel } from './shard-groups.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { attemptsOf } from '../../../src/failures/record/requests.ts';
-import { linkOf } from '../../../src/failures/store/link.ts';
+import { linkOf } from '../../../src/failures/store/link-of.ts';
 import { RecordedRun } from '../../../src/testkit/lab-test/observed-run/recorded-run.ts';
 
 const NODES = { A: 'server-100-0', A2: 'server-100-1', B: 'server-101-0', c: 'clerk 0', d: 'clerk 1' };

@@ -2,7 +2,7 @@ import { mistake } from '../../../failures/obligations/key-event.ts';
 import type { Obligation } from '../../../failures/obligations/obligation.ts';
 import { overlaps } from '../../../failures/own-code/variable.ts';
 import { keyChangesOf } from '../../../failures/store/key-changes.ts';
-import { linkOf } from '../../../failures/store/link.ts';
+import { linkOf } from '../../../failures/store/link-of.ts';
 import { wrongRestoreOf } from '../../../failures/store/wrong-restore.ts';
 import { pathsOfClerk } from '../../../failures/trail/find-variables.ts';
 import { describeMismatch, mismatchOf } from '../../../failures/trail/replicas.ts';
