@@ -69,10 +69,10 @@ function observedRows(failure: FailureReport, detail: Detail): Record<string, st
     return {};
   const isOriginal = failure.property === TEST_PASSES;
   const isRepeated = isOriginal && shownLine(headlineOf(actual)).startsWith(message.slice(0, HEADLINE_CHARS));
-  const skipsWitness = detail === 'brief' && observed === 'not-linearizable';
-  const seen = (isRepeated ? belowHeadline(actual) : actual)
-    .split('\n')
-    .filter((line, at) => line !== '' && !(skipsWitness && at > 0 && WITNESS_LINE.test(line)));
+  const lines = (isRepeated ? belowHeadline(actual) : actual).split('\n');
+  // Without a sentence above them, the operations are all that was observed.
+  const skipsWitness = detail === 'brief' && observed === 'not-linearizable' && !WITNESS_LINE.test(lines[0] ?? '');
+  const seen = lines.filter((line) => line !== '' && !(skipsWitness && WITNESS_LINE.test(line)));
   // Nobody needs to be told that code should not crash, hang or race.
   const isHang = kind === 'liveness' && failure.stack.length > 0;
   const isObvious =

@@ -30,6 +30,11 @@ test('the checker’s sentence is whole, and only an explanation lists its opera
   expect(rowsOf(facts, 'explained').actual).toBe(facts.actual);
 });
 
+test('operations without a sentence are all shown', () => {
+  const actual = 'clerk 0: append("k", "x"), called at 0 ms\nclerk 0: get("k") → "", called at 7 ms';
+  expect(rowsOf({ observed: 'not-linearizable', actual }).actual).toBe(actual);
+});
+
 test('a long sentence loses the middle of its strings and its end, so that no two clauses are joined', () => {
   const actual = `get("k") → "" lacks "a${'x'.repeat(300)}z"; ${'another get has it, '.repeat(20)}`;
   expect(rowsOf({ actual }).actual).toMatch(/^get\("k"\) → "" lacks "ax+…x+z"; another get has it, [^…]*…$/);
