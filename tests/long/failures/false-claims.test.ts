@@ -1,7 +1,6 @@
 // Bugs for which a screen could easily say something false. Each test also checks that its run still invites that claim.
 
 import { expect, test } from 'vitest';
-import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { ofKeyEvent } from '../../../src/failures/excerpts/wrong-step.ts';
 import { explainRun } from '../../../src/failures/explain/explain-run.ts';
 import { firstBroken } from '../../../src/failures/obligations/obligation.ts';
@@ -91,15 +90,6 @@ test('an output file with a wrong name is not called temporary', async () => {
   const { hint } = await explained('mapreduce/crash-in-write', [named]);
   expect(hint.text).toMatch(/writes mr-out\d\n/);
   expect(hint.text).not.toContain('temporary');
-});
-
-test('a clerk is not said to have got a reply that it no longer waited for', async () => {
-  const { scenario, patches } = labBug('Q08');
-  const { hint } = await explained(
-    scenario,
-    patches.map(({ file, find, replace }) => inFile(file)(find, replace)),
-  );
-  expect(hint.text).toContain('although an earlier attempt has reached a server');
 });
 
 test('a crash over the key `constructor` is not blamed on a write that was still going on', async () => {

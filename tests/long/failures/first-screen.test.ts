@@ -51,7 +51,7 @@ describe('in Raft', () => {
         '  if (server.log.lastIndex === 0) server.log.append({ term: server.currentTerm, command: 0 });\n  server.persist();\n  server.heartbeatTimer =',
       ),
     ]);
-    expect(screen).toMatch(/\? .* becomes leader, and changes its log/);
+    expect(screen).toMatch(/→ .* becomes leader, and changes its log.* \(a guess at the cause\)/);
   });
 
   test('a slow applier is shown at its pause', async () => {

@@ -1,17 +1,9 @@
 import { expect, test } from 'vitest';
-import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
-import { explainRun } from '../../../src/failures/explain/explain-run.ts';
 import { wordedTable } from '../../../src/failures/record/table.ts';
 import { labs } from '../../cli/in-process.ts';
 import { inFile } from '../../scenario/search/buggy.ts';
 import { explained } from '../../scenario/search/explained.ts';
-import { explanationIn, planted } from './explain-bug.ts';
-
-async function hangOf(test: string, patches) {
-  const bug = { solution: 'typescript', test, patches } as const;
-  const full = await explanationIn(planted(bug).folder, bug);
-  return { ...full, text: textOf(full) };
-}
+import { planted } from './explain-bug.ts';
 
 function textOf({ explanation, table }): string {
   const { title, rows } = wordedTable(explanation.run, table);
@@ -26,31 +18,6 @@ test('a follower that is cut off and keeps refusing is shown with its own state,
   const [, server] = /^clerk \d+: \w+ to (\S+) got ErrWrongGroup/m.exec(text);
   expect(text).toMatch(new RegExp(`^${server}: does not lead, is cut off from its group.*; config \\d`, 'm'));
   expect(text).toMatch(new RegExp(`^faults: [^;]*${server}`, 'm'));
-});
-
-test('a store without shards has the same table, also if its statements were not recorded', async () => {
-  const { scenario, patches } = labBug('K21');
-  const { text, explanation, failure } = await hangOf(scenario, patches);
-  expect(text).toMatch(/^clerk 0’s append\("k", "x 0 y"\) of 440 ms, still waiting at [\d,]+ ms\n/);
-  expect(text).toMatch(/^clerk 0: PutAppend to server 2 failed: down.*\nfaults: server 2 is down/m);
-  expect(textOf(explainRun({ ...explanation.run.record, code: undefined }, failure))).toBe(text);
-});
-
-test('a controller that answers every query is not reported for its log', async () => {
-  const { scenario, patches } = labBug('S19');
-  const { text, failure } = await hangOf(scenario, patches);
-  expect(text).toMatch(/^clerk 0: Query to controller \d got configuration 5.*; it gives shard 5 to gid 102$/m);
-  expect(text).toMatch(/^faults: none in force\nserver-102-\d: leads term \d.*; config 5; held has 0-4/m);
-  expect(failure.actual).not.toContain('controller');
-  expect(failure.statement).toContain('when its shard’s group and the controller each have a connected majority');
-});
-
-test('of two groups that wait for each other, a server is credited only with its own RPCs', async () => {
-  const { scenario, patches } = labBug('S10');
-  const { text } = await hangOf(scenario, patches);
-  const [, own, receivers] = /^server-(\d+)-\d: keeps waiting: InstallShard to (.*) got ErrNotReady/m.exec(text);
-  expect(receivers).toMatch(/^server-/);
-  expect(receivers).not.toContain(own);
 });
 
 const inStore = (find: string, replace: string) => ({ file: 'kvappend.ts', find, replace });

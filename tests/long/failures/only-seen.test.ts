@@ -1,28 +1,11 @@
 import { expect, test } from 'vitest';
-import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { sentenceOf } from '../../../src/failures/record/row.ts';
-import { formatExplanation } from '../../../src/report/explanation/format-explanation.ts';
-import { storyOf } from '../../../src/report/explanation/story-of.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { mistakeWith } from '../../scenario/search/broken-rules.ts';
 import { buggyReference, inFile } from '../../scenario/search/buggy.ts';
-import { explained, screenOf } from '../../scenario/search/explained.ts';
+import { screenOf } from '../../scenario/search/explained.ts';
 import { explanationIn, planted } from './explain-bug.ts';
-
-function explainedBug(id: string) {
-  const { scenario, patches } = labBug(id);
-  return explained(
-    scenario,
-    patches.map(({ file, find, replace }) => inFile(file)(find, replace)),
-  );
-}
-
-test('the mistake of a service gets no history of a variable of Raft', async () => {
-  const full = await explainedBug('A04');
-  expect(full.hint.text).toContain('its replicated counter is 0 instead of 1');
-  expect(full.history?.subject ?? '').not.toMatch(/^server\./);
-});
 
 test('a server is not blamed for an old value that its clerk has made up', async () => {
   const find = "ask('Append', key, value)";
@@ -32,25 +15,6 @@ test('a server is not blamed for an old value that its clerk has made up', async
   const texts = keyEvents.map((each) => `${each.role}: ${sentenceOf(run, each)}`).join('\n');
   expect(texts).toMatch(/: clerk \d .*returns/);
   expect(texts).not.toMatch(/^mistake: server/m);
-});
-
-test('the variable that happens to hold a key is not offered with --var', async () => {
-  const full = await explainedBug('K29');
-  expect(full.history?.subject).toMatch(/^key /);
-  expect(storyOf(full.failure, full, full).closerLook).toMatch(/^--at /);
-});
-
-test('a hint and the usual causes stay on a full screen', async () => {
-  const full = await explainedBug('K29');
-  const hints = [
-    { text: 'Usual causes: one; two', isGeneral: true },
-    { text: 'check and act in one critical section', isGeneral: false },
-  ];
-  const screen = (rows: number) =>
-    formatExplanation({ failure: full.failure, hints }, storyOf(full.failure, full, full), { rows, columns: 80 }).join(
-      '\n',
-    );
-  for (const rows of [12, 100]) expect(screen(rows)).toMatch(/Usual causes.*critical section/s);
 });
 
 test('a worker that has crashed is not said to be busy', async () => {

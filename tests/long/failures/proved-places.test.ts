@@ -1,15 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
-import { Explanation } from '../../../src/failures/explain/explanation.ts';
 import { keyRows, wordsOf } from '../../../src/failures/explain/key-rows.ts';
 import { RULES } from '../../../src/failures/obligations/rules.ts';
 import { SourceFiles } from '../../../src/failures/own-code/source-files.ts';
 import { describeStep, showCommand } from '../../../src/failures/record/describe-step.ts';
 import { raftCalls } from '../../../src/failures/record/raft-calls.ts';
 import { rootCauseOf } from '../../../src/failures/root-cause/root-cause-of.ts';
-import { shownCode } from '../../../src/failures/root-cause/shown-code.ts';
 import { wrongRestore } from '../../../src/labs/rsm/lemmas/restored-state.ts';
 import { advise } from '../../../src/languages/go/build/advise.ts';
 import { accountText, warningsOf } from '../../../src/report/losses.ts';
@@ -21,18 +18,13 @@ import { changedReference, resultIn } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { testOnlyPorts } from '../../go/only-ports.ts';
 import { type Bug, buggyReference } from '../../scenario/search/buggy.ts';
-import { explained, textOf } from '../../scenario/search/explained.ts';
+import { explained } from '../../scenario/search/explained.ts';
 import { explanationIn } from './explain-bug.ts';
 
 testOnlyPorts();
 
 const bug = (file: string, from: string, to: string): Bug => ({ file: `${file}.ts`, from, to });
 const lineAt = (file: string, line: number) => readFileSync(file, 'utf8').split('\n')[line - 1].trim();
-
-function plantedAs(name: string): [test: string, bugs: Bug[]] {
-  const { scenario, patches } = LAB_BUGS.find(({ id }) => id === name);
-  return [scenario, patches.map(({ file, find, replace }) => ({ file, from: find, to: replace }))];
-}
 
 function causeIn(full, folder: string = full.folder) {
   return rootCauseOf(full.failure, new SourceFiles(folder), full);
@@ -43,58 +35,6 @@ function placeIn(full, folder?: string): string {
   const { place } = causeIn(full, folder);
   return place === undefined ? 'none' : lineAt(place.file, place.line);
 }
-
-test.each([
-  ['a wrong value has the line that gave it to a setter', 'R22', /^recordMatch\(.*lastIndex/],
-  ['a statement that appends after a truncation is no place', 'R19', /^none$/],
-  ['a missing step has no place', 'R53', /^none$/],
-  ['an election that a rare heartbeat may have caused has no place', 'R61', /^none$/],
-  ['a file that is removed too early has its line', 'M16', /files\.remove/],
-  ['a wrong answer without a wrong step has no place', 'Q03', /^none$/],
-  ['a write that another function has allowed has no place', 'R21', /^none$/],
-  ['a reply that another function has checked has no place', 'R44', /^none$/],
-  ['a check that a helper or its only caller lacks has no place', 'K03', /^none$/],
-  ['a request that is only registered has no place', 'K17', /^none$/],
-] as const)('%s', async (_, id, place) => {
-  expect(placeIn(await explained(...plantedAs(id)))).toMatch(place);
-});
-
-test.each([
-  ['a wrong vote', 'R07', 'isUpToDate'],
-  ['a clerk’s wrong result', 'P01', 'put'],
-  ['a read that bypasses the log', 'K01', 'Get'],
-])('the function behind %s is quoted, but is no place', async (_, id, name) => {
-  const { place, excerpts } = causeIn(await explained(...plantedAs(id)));
-  expect([place, excerpts[0].function]).toEqual([undefined, name]);
-});
-
-test.each(['R61', 'S13'])('without a proof, the report of %s has one excerpt, and labs explain more', async (id) => {
-  const full = await explained(...plantedAs(id));
-  expect(causeIn(full).excerpts).toHaveLength(1);
-  expect(shownCode(full.failure, new SourceFiles(full.folder), full).excerpts.length).toBeGreaterThan(1);
-});
-
-test('a wrong vote is found although a request was sent before the first election', async () => {
-  const [name, bugs] = plantedAs('R07');
-  const { explanation, failure } = await explained(name, bugs);
-  const record = structuredClone(explanation.run.record);
-  // A server asks for a vote in term 0, in a step of its own after the boots.
-  const vote = record.messages.find(({ method }) => method === 'RequestVote');
-  const args = record.texts.push(JSON.stringify({ ...explanation.run.value(vote.args), term: 0 })) - 1;
-  const at = record.steps.findIndex(({ event }) => event === vote.sent);
-  const { atMs, node } = record.steps[at];
-  const event = vote.sent - 0.5;
-  const early = record.messages.push({ from: node, to: vote.to, method: vote.method, args, sent: event }) - 1;
-  record.steps.splice(at, 0, { event, atMs, node, told: 'timer', sends: [early] });
-  const { keyEvents } = new Explanation(new RecordedRun(record), failure);
-  expect(keyEvents.find(({ role }) => role === 'mistake')?.rule).toBe('raft.election-restriction');
-});
-
-test('a screen announces a history only if one of its rows fits', async () => {
-  const full = await explained(...plantedAs('R07'));
-  expect(textOf(full, { rows: 60 })).toMatch(/^The history of /);
-  expect(textOf(full, { rows: 12 })).toMatch(/^In the order of time/);
-});
 
 test('a follower that rejects its own term is not said to have a log that differs', async () => {
   const strict = bug('raft/append-entries', 'args.term < server', 'args.term <= server');

@@ -1,15 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { UNTIL_2024 } from '../../../reference/planted-bugs/student/index.ts';
 import { filesBelow } from '../../../src/base/files-below.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { SourceFiles } from '../../../src/failures/own-code/source-files.ts';
-import { shownCode } from '../../../src/failures/root-cause/shown-code.ts';
 import { labs } from '../../cli/in-process.ts';
 import { hasGo } from '../../go/has-go.ts';
-import { explained } from '../../scenario/search/explained.ts';
 import { planted } from './explain-bug.ts';
 
 test.each([
@@ -36,21 +32,6 @@ test.each([
   ['typescript/l04', 'nothing calls'],
 ])('the stored screen of %s does not say "%s" of code that is used', (name, claim) => {
   expect(readFileSync(packagePath('tests', 'fixtures', 'explanations', `${name}.txt`), 'utf8')).not.toContain(claim);
-});
-
-test('the values of a step after the mistake say so', async () => {
-  const { scenario, patches } = labBug('R05');
-  const full = await explained(scenario, [{ file: patches[0].file, from: patches[0].find, to: patches[0].replace }]);
-  const [{ event, text }] = full.suspects;
-  const valuesAt = () => [{ expression: text, value: '17' }];
-  const withMistakeAt = (at: number) => {
-    full.explanation.keyEvents.findLast(({ role }) => role === 'mistake').event = at;
-    return full;
-  };
-  const textAt = (at: number) =>
-    shownCode(full.failure, new SourceFiles(full.folder), withMistakeAt(at), { lines: 1, valuesAt }).guesses[0].values;
-  expect(textAt(event)).toMatch(/^(?!later).* 17$/);
-  expect(textAt(event - 1)).toBe(`later, in #${event}: ${textAt(event)}`);
 });
 
 test.skipIf(!hasGo())('the lines are the same from every folder of the hand-out', async () => {

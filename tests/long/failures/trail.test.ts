@@ -2,7 +2,6 @@ import { describe, expect, test } from 'vitest';
 import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { inquiryInto } from '../../../src/failures/explain/lab-lemmas.ts';
 import { attemptsOf } from '../../../src/failures/record/requests.ts';
-import { sentenceOf } from '../../../src/failures/record/row.ts';
 import { taskAttemptsOf } from '../../../src/labs/mapreduce/lemmas/task-attempts.ts';
 import type { Evidence } from '../../../src/testkit/lab-test/failure.ts';
 import type { RecordedRun } from '../../../src/testkit/lab-test/observed-run/recorded-run.ts';
@@ -49,23 +48,6 @@ describe('the explanation of a service follows its key', () => {
   });
 });
 
-describe('a write that is lost or repeated leads to the step that has made it so', () => {
-  async function keyEventsOf(id: string): Promise<string> {
-    const { scenario, patches } = labBug(id);
-    const bugs = patches.map(({ file, find, replace }) => ({ file, from: find, to: replace }));
-    const { explanation } = await explained(scenario, bugs);
-    return explanation.keyEvents
-      .map((each) => `${each.isCause ? 'cause' : each.role}: ${sentenceOf(explanation.run, each)}`)
-      .join('\n');
-  }
-
-  test.each([
-    ['K08', /mistake: clerk 0 retries its append with seq \d+ instead of \d+/],
-    ['C01', /mistake: .* applies join.*makes another configuration 1 than controller/],
-    ['H08', /cause: controller.* stores configuration \d+, although .* has not confirmed/],
-  ])('%s', async (id, expected) => expect(await keyEventsOf(id)).toMatch(expected));
-});
-
 describe('the explanation of a sharded service follows the shard', () => {
   test('labs test shows the groups early in a hang, and the refusal with its values', async () => {
     const folder = buggyReference(
@@ -79,17 +61,6 @@ describe('the explanation of a sharded service follows the shard', () => {
     expect(stdout).toMatch(/server-100-\d +keeps waiting: InstallShard to server-101-\d got ErrNotReady/);
     expect(stdout).toMatch(/server-101-\d rejects InstallShard \{configNum: 2, .*this\.machine\.configNum = 2/s);
     expect(stdout).not.toContain('clerk.ts');
-  });
-
-  test('a late copy of a shard overwrites a write', async () => {
-    const { scenario, patches } = labBug('S13');
-    const screen = await firstScreenOf(
-      scenario,
-      patches.map(({ file, find, replace }) => inFile(file)(find, replace)),
-    );
-    expect(screen.replaceAll(/\s+/g, ' ')).toMatch(
-      /^The history of key .*\[kv-store\.ts:\d+\].*" → "[^"]*", as sent by group \d+ at [\d,]+ ms in InstallShard.*in install: the change at/,
-    );
   });
 
   test('a group that refuses a repeated InstallShard is shown, and nobody is accused', async () => {

@@ -1,13 +1,6 @@
 import { expect, test } from 'vitest';
 import { brokenInRaft } from '../../../../src/testkit/raft/lemmas/proofs.ts';
-import { BROKEN_RULES, mistakeOf, recordedRun } from '../../../scenario/search/broken-rules.ts';
-
-test.each(Object.entries(BROKEN_RULES).flatMap(([rule, ids]) => ids.map((id) => [id, rule] as const)))(
-  'the story of %s shows that it breaks the rule %s',
-  async (id, rule) => {
-    expect(await mistakeOf(id)).toMatchObject({ rule });
-  },
-);
+import { recordedRun } from '../../../scenario/search/broken-rules.ts';
 
 const TESTS = ['raft/election/swarm', 'raft/log/swarm', 'raft/persistence/swarm', 'raft/snapshots/swarm'];
 

@@ -1,5 +1,5 @@
-// Each bug is planted once. Its run gives the lost point, the answers of the verifiers, and the stored screens.
-// `npm run renew` stores the screens again, and their diff shows what a change has done.
+// Each bug is planted once. Its run gives the lost point, the answers of the verifiers, the stored screens, and
+// the explanation that `checks` examines. `npm run renew` stores the screens again, and their diff shows what a change has done.
 
 import { describe, expect, type TestContext, test } from 'vitest';
 import { known } from '../../../../../src/base/assert.ts';
@@ -17,6 +17,7 @@ import { hasStoredGo } from '../../../../references.ts';
 import type { Shard } from '../../../../shard.ts';
 import { type Build, explainFailed, planted, withBuild } from '../../../failures/explain-bug.ts';
 import { EXPLAINED, IN_GLOMERS, IN_GO, IN_TYPESCRIPT, type NamedBug } from './bugs.ts';
+import { applyChecks } from './checks/index.ts';
 import { SHOWN_BY } from './shown-lemmas.ts';
 import { showsLemma } from './shows-lemma.ts';
 import { storedExplanation, storedText } from './stored-text.ts';
@@ -67,11 +68,12 @@ function expectCaught(named: NamedBug): Promise<{ test: string; explain: string 
     );
     const failed = { ...shown, failure: known(shownFailure(shown.run), 'failure') };
     const { full, recorded } = await explainFailed(failed, build);
-    expect.soft(full?.isRefuted ?? false, 'the explanation refutes its failure').toBe(false);
     await expectNothingRefuted(failed, recorded, build);
     for (const lemma of Object.keys(SHOWN_BY).filter((each) => SHOWN_BY[each] === name))
       expect.soft(full && (await showsLemma(full, lemma)), `the explanation shows ${lemma}`).toBe(true);
-    return { test: storedText(full, { folder, faults }), explain: storedExplanation(full) };
+    const screens = { test: storedText(full, { folder, faults }), explain: storedExplanation(full) };
+    await applyChecks(name, full);
+    return screens;
   });
 }
 
