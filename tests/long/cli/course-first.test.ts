@@ -68,7 +68,9 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
       expect(firstError).toMatch(/error: .*client \d has been waiting for too long.* of \d+ runs/s);
       const piped = await labs(['test', '--jobs', '1'], { cwd });
       expect(piped.stdout).toContain(`✓ ${PASSES}\n  ✗ labs found`);
-      const essentials = piped.stdout.match(/^(\S*error: |\S+ error: | +[✓✗] |\d+ passed, ).*?(?= +[\d.]+ s$|$)/gm);
+      // A terminal only counts the other errors.
+      const shared = piped.stdout.replace(/^labs also found:\n(.+\n)+/m, '');
+      const essentials = shared.match(/^(\S*error: |\S+ error: | +[✓✗] |\d+ passed, ).*?(?= +[\d.]+ s$|$)/gm);
       expect(essentials.join('\n')).toMatch(
         /error: .*✓ the course’s tests.*✗ labs found.*\d+ passed, [1-9]\d* failed/s,
       );

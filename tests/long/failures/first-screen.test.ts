@@ -73,7 +73,7 @@ describe('in Raft', () => {
       ),
     ]);
     expect(screen.match(/^✗ +\d.*/gm)).toEqual([expect.stringContaining('no snapshot, although')]);
-    expect(screen).toMatch(/depends on:\n.*if \(nextIndex < 0\) .* → no/);
+    expect(screen).toMatch(/depends on \(a guess\):\n.*if \(nextIndex < 0\) .* → no/);
   });
 
   test('a follower that has the entry is not said to lack it if the leader leaves nextIndex behind', async () => {

@@ -23,7 +23,9 @@ test('a failure of a service says whether its Raft is to blame', async () => {
   ];
   const onOwnRaft = await labs(args);
   // The lost write that the course's tester sees is listed, but the wrong vote behind it is the error in full.
-  expect(onOwnRaft.stdout).toMatch(/error: an acknowledged write is missing.*error: .* votes for .*, in isUpToDate/s);
+  expect(onOwnRaft.stdout).toMatch(
+    /error: .* votes for .*, in isUpToDate.*labs also found:.*error: an acknowledged write is missing/s,
+  );
   expect(layerOf(onOwnRaft.stdout)).toBe(
     'the same runs pass with the reference Raft, and fail with the reference service on top of your Raft: look at your Raft first',
   );

@@ -73,7 +73,7 @@ test('what the course’s tester would fail comes first, although a stricter che
   expect(failure.property).toBe('term monotonicity');
   expect(courseFailure.event).toBeGreaterThan(failure.event);
   expect(courseFailure.replay).toContain('--suite course');
-  expect(stdout.slice(stdout.lastIndexOf('error: '))).toContain(courseFailure.message);
+  expect(/error: .*/.exec(stdout)[0]).toContain(courseFailure.message);
   expect((await labs(['replay'], { cwd })).stdout).toContain(courseFailure.message);
   expect((await labs(['replay', '2'], { cwd })).stdout).toContain(failure.message);
 });

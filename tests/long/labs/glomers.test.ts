@@ -42,7 +42,7 @@ describe.skipIf(!hasGo())('Gossip Glomers in Go', () => {
     const explanation = (await labs(['explain', '--lines', '10', ...replay], { cwd })).stdout;
     expect(explanation).toMatch(/^✗ .* sends gossip \(message \d+\) to n\d; it is lost.*main\.go:\d+/ms);
     expect(explanation).toMatch(
-      /depends on:\n {2}main\.go:\d+: if .* → yes\n( {6}.*\n)? {2}main\.go:\d+: send\(node\.\(string\)/,
+      /depends on \(a guess\):\n {2}main\.go:\d+: if .* → yes\n( {6}.*\n)? {2}main\.go:\d+: send\(node\.\(string\)/,
     );
     // No raw message is shown: the field is named only by the source line that writes it.
     const withField = explanation.split('\n').filter((line) => line.includes('"src"'));

@@ -9,7 +9,7 @@ export const HINTS = [
     expect(hint.text).toContain('although an earlier attempt has reached a server');
   }),
 
-  check('a full screen keeps a hint, and the usual causes unless they give way to that hint', ['K29'], (full) => {
+  check('a full screen keeps a hint, and the usual causes unless they give way to that hint', ['S13'], (full) => {
     const usual = { text: 'Usual causes: one; two', isGeneral: true };
     const specific = { text: 'check and act in one critical section', isGeneral: false };
     const screen = (rows: number, ...hints: Hint[]) =>

@@ -1,6 +1,7 @@
 // The history in `labs explain`, and the closer looks that it offers.
 
 import { expect } from 'vitest';
+import { nodesOf } from '../../../../../../src/failures/record/row.ts';
 import { storyOf } from '../../../../../../src/report/explanation/story-of.ts';
 import { textOf } from '../../../../../scenario/search/explained.ts';
 import { answerTo, checkedScreen } from '../../../../failures/checked-screen.ts';
@@ -26,7 +27,7 @@ export const HISTORIES = [
     // One screen has room only for both executions, and the wrong step between them.
     expect(screen).toMatch(/applies "x once y" at index.*^✗ [^\n]* restarts, and then differs.*"x once y" again/ms);
     const doubled = history.rows.filter(({ text }) => text.endsWith(' → "… once yx once y"'));
-    expect(doubled.flatMap(({ nodes }) => nodes).sort()).toEqual([0, 1, 2]);
+    expect(doubled.flatMap(nodesOf).sort()).toEqual([0, 1, 2]);
   }),
 
   check('the history of a request has each of its copies', ['P01'], async (full) => {
