@@ -96,11 +96,13 @@ export function causeParagraphs(cause: Cause, style: CauseStyle): Paragraph[] {
   const facts = causeRows(cause, detail).filter(([name]) =>
     name === 'step' ? !hasStep : name !== 'fails' || namesTests,
   );
-  const rows = rowParagraphs(failure, [...facts, ...moreRows], {
-    paint,
-    said,
-    claimOf: (name, at) => ({ rank: 'proof', order: (ROW_ORDERS[name] ?? 1) + (at && FURTHER_LINES_ORDER + at) }),
-  });
+  const rowsBeside = (table?: readonly Paragraph[]) =>
+    rowParagraphs(failure, [...facts, ...moreRows], {
+      paint,
+      said,
+      claimOf: (name, at) => ({ rank: 'proof', order: (ROW_ORDERS[name] ?? 1) + (at && FURTHER_LINES_ORDER + at) }),
+      table,
+    });
   // Beside waits with lines, one without any only says whom the others hold up.
   const order = seen.length === 0 ? 1 : LAST_START;
   const waits = (quoted.table ? [] : (failure.rootCause?.stall ?? []))
@@ -110,10 +112,12 @@ export function causeParagraphs(cause: Cause, style: CauseStyle): Paragraph[] {
   const top = [headingParagraph(heading, paint, detail), ...waits];
   const code =
     detail === 'brief'
-      ? briefParagraphs(quoted, { paint, columns }, WORDS_MAX - wordsIn([...top, ...rows]))
+      ? briefParagraphs(quoted, { paint, columns }, WORDS_MAX - wordsIn([...top, ...rowsBeside()]))
       : codeParagraphs(quoted, { paint, columns });
-  const blank: Paragraph = { head: '', text: '', rank: 'proof', order: BLANK_ORDER, under: rows[0] };
-  return [...top, ...code, ...(code[0] && rows[0] ? [blank] : []), ...rows];
+  const rows = rowsBeside(columns === undefined ? [] : code.filter(({ role }) => role === 'table'));
+  const under = rows.find(({ standsFor }) => standsFor === undefined);
+  const blank: Paragraph = { head: '', text: '', rank: 'proof', order: BLANK_ORDER, under };
+  return [...top, ...code, ...(code[0] && under ? [blank] : []), ...rows];
 }
 
 /** The wrong step introduces the first excerpt, unless that has a sentence of its own or is the place of a crash. */

@@ -58,7 +58,7 @@ const EARLY_GUESSES = 2;
 const SHORT_TABLE_ROWS = 5;
 
 /** A taller table may not fit a small window, so it does without its events if these would add rows. */
-const TABLE_ROWS_MAX = 14;
+const TABLE_ROWS_MAX = 12;
 
 /** If the mistake is known, the lines around it come before the history of its values. */
 const LATER = 5;

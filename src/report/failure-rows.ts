@@ -121,15 +121,25 @@ export interface RowSetting {
   said: readonly (string | undefined)[];
   /** The claim to a window's room of a line that is not {@link KNOWLEDGE}, given its position in its row. */
   claimOf(name: string, at: number): Pick<Paragraph, 'rank' | 'order'>;
+  /** The paragraphs of the failure's table, in a view that has no room for repeating it. */
+  table?: readonly Paragraph[] | undefined;
+}
+
+/** The title of a hang's table names the call that waits, and so do the values. */
+function repeatsTable({ observed, rootCause }: FailureReport): boolean {
+  return observed === 'call-waits' && rootCause?.table?.showsFailure === true;
 }
 
 /** A paragraph for each line of a failure's rows. The last line that a window shows of a row gets a mark if more follow. */
-export function rowParagraphs(failure: Told, rows: readonly Fact[], { paint, said, claimOf }: RowSetting): Paragraph[] {
+export function rowParagraphs(failure: Told, rows: readonly Fact[], setting: RowSetting): Paragraph[] {
+  const { paint, said, claimOf, table = [] } = setting;
   const isSaid = (line: string) => said.some((each) => each && (line.endsWith(each) || each.endsWith(`: ${line}`)));
   // A short value may happen to be the end of a sentence.
   const linesOf = (name: string, text = '') =>
     text.split('\n').filter((line, at) => line !== '' && ((at === 0 && VALUES.includes(name)) || !isSaid(line)));
   const brief = new Map(failureRows(failure, 'brief'));
+  // A further line of a value is a remark, which the table lacks.
+  const givesWay = table.length > 0 && repeatsTable(failure) && linesOf('actual', brief.get('actual')).length === 1;
   return rows.flatMap(([name, text]) => {
     const isLongOutput = name === 'details' && longOutputLines(failure) !== undefined;
     const known = KNOWLEDGE.includes(name) ? (isLongOutput ? 1 : linesOf(name, brief.get(name)).length) : 0;
@@ -141,6 +151,7 @@ export function rowParagraphs(failure: Told, rows: readonly Fact[], { paint, sai
         at < known
           ? { head, text: line, rank: 'verdict', rowsMax: Number.POSITIVE_INFINITY, isWhole: true }
           : { head, text: line, ...claimOf(name, at), rowsMax: 3, under };
+      if (givesWay && VALUES.includes(name)) own.standsFor = table;
       if (under && at >= known) under.refersTo = { rows: [own], otherwise: `${under.text} …` };
       paragraphs.push(own);
     }

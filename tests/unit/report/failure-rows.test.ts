@@ -1,11 +1,14 @@
 import { expect, test } from 'vitest';
 import { ownHints } from '../../../src/failures/explain/hint-for.ts';
+import { causeText } from '../../../src/report/cause-text.ts';
+import { causesOf } from '../../../src/report/causes.ts';
 import { failureReport } from '../../../src/report/document.ts';
 import { formatExplanation } from '../../../src/report/explanation/format-explanation.ts';
 import { failureRows } from '../../../src/report/failure-rows.ts';
 import { list } from '../../../src/report/formats/list.ts';
 import { text } from '../../../src/report/formats/text.ts';
 import { accountOf } from '../../../src/report/losses.ts';
+import { PLAIN } from '../../../src/report/quoted-code.ts';
 import { worded } from '../../../src/testkit/lab-test/worded.ts';
 import { documentOf, failure, part, run } from './nasty-document.ts';
 
@@ -46,6 +49,22 @@ test('two long values keep their difference', () => {
     expected: expect.stringMatching(/^\[….{100,400}A.*…\]$/),
     actual: expect.stringMatching(/^\[….{100,400}B.*…\]$/),
   });
+});
+
+test.each([
+  ['a window that has room for only one of them', {}, 80, 13, [true, false]],
+  ['a window that is too small for the table', {}, 80, 9, [false, true]],
+  ['a pipe', {}, undefined, 100, [true, true]],
+  ['a failure with a remark', { actual: 'no answer\nits server has thrown' }, 80, 100, [true, true]],
+  ['a wrong value', { observed: 'not-linearizable' }, 80, 100, [true, true]],
+])('the values of a hang give way only to a table that tells them: %s', (_, facts, columns, room, shown) => {
+  const rows = Array.from({ length: 10 }, (_, event) => ({ event, who: 'clerk 0', text: 'is refused' }));
+  const table = { title: 'a get, still waiting', rows, position: 0, showsFailure: true };
+  const values = { observed: 'call-waits', expected: 'an answer', actual: 'no answer', hint: undefined, stack: [] };
+  const hang = failure({ ...values, rootCause: { keys: [], lines: [], table }, ...facts });
+  const [cause] = causesOf(documentOf([part('4B', [run({ status: 'failed', failure: hang })])]));
+  const told = causeText(cause, { paint: PLAIN, columns, namesTests: false }, room);
+  expect([table.title, 'no answer'].map((words) => told.includes(words))).toEqual(shown);
 });
 
 const OF_LECTURER = {
