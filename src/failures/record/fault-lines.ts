@@ -1,3 +1,4 @@
+import { groupsOf } from '../../base/group-by.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedFault } from '../../testkit/lab-test/observed-run/run-record.ts';
 
@@ -29,11 +30,20 @@ const FAULT_CHARS = 160;
 
 /** Some faults of one moment, in one line. */
 export function faultsText(run: RecordedRun, faults: readonly RecordedFault[]): string {
-  const all = faultLines(faults, (id) => run.name(id));
+  const all = faultLines(folded(faults), (id) => run.name(id));
   const injected = faults.filter(({ isRepair }) => !isRepair);
   // A new fault matters more than the end of an old one.
   const isLong = all.length > FAULTS_SHOWN || all.map(({ text }) => text).join('').length > FAULT_CHARS;
-  const lines = isLong && injected.length > 0 ? faultLines(injected, (id) => run.name(id)) : all;
+  const lines = isLong && injected.length > 0 ? faultLines(folded(injected), (id) => run.name(id)) : all;
   const shown = lines.slice(0, FAULTS_SHOWN).map(({ text }) => text);
   return [...shown, ...(lines.length > FAULTS_SHOWN ? [`${lines.length - FAULTS_SHOWN} more`] : [])].join('; ');
+}
+
+/** A test may give each link a latency of its own. Changes that differ only in their links and numbers are told once. */
+function folded(faults: readonly RecordedFault[]): RecordedFault[] {
+  const sortOf = (fault: RecordedFault) =>
+    fault.kind === 'link-quality' ? fault.text.replace(/, .*/, '').replaceAll(/\d[\d.,]*( to [\d.,]+)?/g, '') : fault;
+  return groupsOf(faults, sortOf).map(([first, ...others]) =>
+    others.length === 0 ? first : { ...first, text: `${first.text} (and ${others.length} more like it)` },
+  );
 }

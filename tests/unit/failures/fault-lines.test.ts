@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { faultLines } from '../../../src/failures/record/fault-lines.ts';
+import { faultLines, faultsText } from '../../../src/failures/record/fault-lines.ts';
 
 const name = (id: number) => `server ${id}`;
 const told = (atMs: number, text: string, ...nodes: number[]) => ({ atMs, text, groups: [nodes] });
@@ -30,4 +30,14 @@ test('a fault that is not told by the name of its only node has a line of its ow
   ] as const;
   const faults = texts.map(([text, nodes]) => told(5, text, ...nodes));
   expect(faultLines(faults, name).map(({ text }) => text)).toEqual(texts.map(([text]) => text));
+});
+
+test('changes of links that differ only in their numbers are told once in a row', () => {
+  const faults = [
+    'set a latency of 5 to 9 ms, on the way from server 0 to server 1',
+    'repeat all requests after 20 ms, among server 0, server 1',
+    'set a latency of 1,200 ms, on the way from server 1 to server 0',
+    'set a latency of 1 to 2.5 ms, among server 1, server 2',
+  ].map((text) => ({ ...told(5, text, 0, 1), kind: 'link-quality' }));
+  expect(faultsText({ name }, faults)).toBe(`${faults[0].text} (and 2 more like it); ${faults[1].text}`);
 });
