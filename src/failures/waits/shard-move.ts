@@ -148,12 +148,14 @@ function abandonedRequest({ run, requests, shard }: Move): Wait | undefined {
     const last = failed.findLast(({ returned, failed: given }) => (returned ?? given) !== undefined);
     // The servers of a group may be asked all at once, and one success is enough then.
     const hasSucceeded = alike.some((each) => each.args === last?.args && endOf(run, each, END) === 'answered');
-    return last && !hasSucceeded && failed.every(({ sent }) => sent <= overdue) ? { last, series } : [];
+    return last && !hasSucceeded && failed.every(({ sent }) => sent <= overdue) ? { last, series, failed } : [];
   });
   const isOfShard = ({ last }: (typeof abandoned)[number]) => shardsIn(run.value(last.args)).includes(shard);
-  const { last, series } = abandoned.findLast(isOfShard) ?? abandoned[0] ?? {};
+  const { last, series, failed } = abandoned.findLast(isOfShard) ?? abandoned[0] ?? {};
   if (last === undefined || series === undefined) return undefined;
-  const text = `has given up on ${showRequest(run, last)} since ${timeOf(run, last.sent)}: ${describeSeries(run, series)}`;
+  // The record may end before the run, and an RPC may still be on its way, so only this silence is known.
+  const silence = `between ${timeOf(run, (failed?.at(-1) ?? last).sent)} and ${timeOf(run, END)}`;
+  const text = `has not repeated ${showRequest(run, last)} ${silence}: ${describeSeries(run, series)}`;
   return { node: last.from, text, criteria: [], sends: last };
 }
 

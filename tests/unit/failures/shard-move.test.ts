@@ -42,7 +42,7 @@ test.each([
   [
     'was refused, and never repeated',
     [refusal],
-    expect.stringContaining('has given up on Call {shard: 8} since 1,000 ms'),
+    expect.stringContaining('has not repeated Call {shard: 8} between 1,000 ms and 10,000 ms'),
   ],
   ['has succeeded later', [refusal, { atMs: 1_100, to: LEADER, value: OK }], undefined],
   [
