@@ -1,5 +1,6 @@
 // Finds the steps of a job's coordinator.
 
+import { basename } from 'node:path';
 import { cause, type KeyEvent, mistake } from '../../../failures/obligations/key-event.ts';
 import { type Facts, stepsOf } from '../../../failures/obligations/obligation.ts';
 import { isCondition, type Ran } from '../../../failures/own-code/code-of-run.ts';
@@ -86,8 +87,8 @@ export function surplusReport({ run, code }: Facts, until: number, file?: string
     const changes = (code?.variables.differencesIn(step) ?? []).filter(
       ({ site, after }) => !giving.has(site) && !after?.startsWith('at '),
     );
-    const counted = changes.findLast(({ before, after }) =>
-      file === undefined ? Math.abs(Number(after) - Number(before)) === 1 : after?.includes(`${file}"`),
+    const counted = changes.findLast(({ before, after, site }) =>
+      file === undefined ? Math.abs(Number(after) - Number(before)) === 1 : storesFile(attempt, step, site, file),
     );
     const change = file === undefined ? (counted ?? changes.at(-1)) : counted;
     if (change === undefined) return [];
@@ -101,4 +102,12 @@ export function surplusReport({ run, code }: Facts, until: number, file?: string
     return [{ ...mistake(run, step.event, what, 'mapreduce.re-execution/count-once'), site }];
   });
   return found.sort((a, b) => a.event - b.event).slice(-1);
+}
+
+/** Does a statement store the name of a file that an attempt has made? A difference shows too little of a list to tell. */
+function storesFile({ files }: TaskAttempt, { changes = [] }: RecordedStep, site: number, file: string): boolean {
+  return (
+    files.some(({ isChange, target }) => isChange && basename(target) === file) &&
+    changes.some(([, value, own]) => own === site && JSON.stringify(value).includes(`${file}\\"`))
+  );
 }

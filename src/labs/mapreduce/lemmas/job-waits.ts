@@ -132,6 +132,8 @@ function noFurtherTask(facts: Facts): Found {
   const last = taskAttemptsOf(run).at(-1);
   const request = idleRequestsOf(run).at(-1);
   if (last === undefined || request?.replied === undefined || isGivenLately(run, [last])) return undefined;
+  // A worker that has asked long ago may have been stuck in a task, or have ended, since then.
+  if (request.replied < eventBeforeEnd(run, TASK_TIMEOUT_MS)) return undefined;
   const reply = `it replies ${showMessage(run, replyOf(request))} to ${run.name(request.from)}`;
   return {
     text: `keeps its workers idle: ${reply}`,
