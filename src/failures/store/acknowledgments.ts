@@ -84,12 +84,17 @@ function wouldShow(trail: Trail, write: Write, until: number): boolean {
 
 /** Does the log have the key and the text of another write? */
 function showsWrites(run: RecordedRun, { text }: Write): boolean {
-  const values = new Set(committedIn(run).flatMap(({ command }) => valuesIn(run, command)));
-  return attemptsOf(run).some((each) => {
-    const [key, other] = [run.value(each.args)].flat();
-    return typeof other === 'string' && other && other !== text && values.has(String(key)) && values.has(String(other));
-  });
+  return textsInLog(run).some((other) => other !== text);
 }
+
+/** The texts of the writes whose key and text the log has. */
+const textsInLog = oncePerRun((run): readonly string[] => {
+  const values = new Set(committedIn(run).flatMap(({ command }) => valuesIn(run, command)));
+  return attemptsOf(run).flatMap(({ args }) => {
+    const [key, text] = [run.value(args)].flat();
+    return typeof text === 'string' && text && values.has(String(key)) && values.has(text) ? text : [];
+  });
+});
 
 /** The entry at an index that `Start` has returned, if the server has applied it shortly before an event. */
 function takenBefore(run: RecordedRun, { step: { node, event }, index }: Entry, until: number): Entry | undefined {
