@@ -31,6 +31,13 @@ const MACHINE_EVENTS_PER_STEP = 3;
 const BYTES_MAX = 100_000_000;
 /** Other costs add up over a run, but a log that is too large has a step that did not trim it. */
 const OF_LOG_SIZE = [logCompaction.name, logIsTrimmed.name];
+/** So has the waste that a controller or a coordinator has decided on. A mere warning of it is not worth another run. */
+const OF_ONE_DECISION: readonly RunFailure['observed'][] = [
+  'needless-moves',
+  'serial-tasks',
+  'map-count',
+  'task-repeated',
+];
 
 export interface CauseOptions {
   /** Gets an error of `labs` itself in a repetition. The verdict stands without that explanation. */
@@ -193,6 +200,7 @@ function mayHaveExplanation({ run: { status, digest, bytes, realClock, events },
     failure.cause === 'repeats' ||
     failure.cause === 'assertion' ||
     isOfSpeed(failure) ||
+    (status !== 'passed' && OF_ONE_DECISION.includes(failure.observed)) ||
     ['safety', 'liveness', 'crash'].includes(failure.kind)
   );
 }
