@@ -58,9 +58,14 @@ export function failureRows(failure: Told, detail: Detail): Fact[] {
     // Such a warning would be an error without its conditions.
     when: isBrief && reason !== 'advice' ? undefined : failure.conditions,
     layer: failure.layer,
-    // The usual causes give way to a hint about this run.
-    hint: rootCause?.rule ?? ((isBrief && failure.specificHint) || failure.hint),
+    hint: rootCause?.rule ?? hintRow(failure, isBrief),
   });
+}
+
+/** The usual causes give way to a hint about this run, or at least follow it. */
+function hintRow({ hint, specificHint }: FailureReport, isBrief: boolean): string | undefined {
+  if (!specificHint) return hint;
+  return isBrief ? specificHint : [...new Set(`${specificHint}\n${hint}`.split('\n'))].join('\n');
 }
 
 function observedRows(failure: FailureReport, detail: Detail): Record<string, string> {

@@ -38,6 +38,14 @@ test('operations without a sentence are all shown', () => {
   expect(rowsOf({ observed: 'not-linearizable', actual }).actual).toBe(actual);
 });
 
+test('a hint about the run comes before the usual causes, which a small window cuts off', () => {
+  const facts = { hint: 'Usual causes: many\nunlock first', specificHint: 'unlock first' };
+  expect([rowsOf(facts).hint, rowsOf(facts, 'explained').hint]).toEqual([
+    'unlock first',
+    'unlock first\nUsual causes: many',
+  ]);
+});
+
 test('a long sentence loses the middle of its strings and its end, so that no two clauses are joined', () => {
   const actual = `get("k") → "" lacks "a${'x'.repeat(300)}z"; ${'another get has it, '.repeat(20)}`;
   expect(rowsOf({ actual }).actual).toMatch(/^get\("k"\) → "" lacks "ax+…x+z"; another get has it, [^…]*…$/);
