@@ -33,10 +33,10 @@ function startsNoElection(run: RecordedRun, node: number, since: number): Wait {
   const calls = raftCalls(run);
   const quiet = Math.max(since, calls.findLast(({ from }) => from === node)?.sent ?? 0);
   const criteria = [notSending(run, { node, since: quiet }, 'vote')];
-  const overdue = eventBeforeEnd(run, TIMEOUT_MS_MAX);
+  const overdue = eventBeforeEnd(run, longestTimeoutMs(run, node));
   const heard = calls.filter(({ to, replied = 0 }) => to === node && replied > overdue);
   const isOverdue =
-    overdue > 0 && quiet <= overdue && isOnTime(run, node, overdue) && !heard.some((each) => isRightReset(run, each));
+    overdue > 0 && quiet <= overdue && isRunning(run, node, overdue) && !heard.some((each) => isRightReset(run, each));
   const lastElection = calls.findLast(({ kind, from }) => kind === 'vote' && from === node)?.sent ?? 0;
   const lastBoot = run.record.steps.findLast((step) => step.node === node && step.told === 'boot')?.event ?? 0;
   const deposal = deposalSince(run, node, Math.max(lastElection, lastBoot));
@@ -94,10 +94,17 @@ function isPeer(run: RecordedRun, node: number, other: number): boolean {
   return groupName(run, node) === groupName(run, other);
 }
 
-/** Has the server been up, with a clock at its usual speed, since an event? */
-function isOnTime(run: RecordedRun, node: number, since: number): boolean {
+/** A slow clock stretches a server's timeouts. They have no bound if its speed is unknown. */
+function longestTimeoutMs(run: RecordedRun, node: number): number {
+  if (!isHeldBack(run, node, eventBeforeEnd(run, TIMEOUT_MS_MAX), ['clock'])) return TIMEOUT_MS_MAX;
+  const own = run.record.faults.filter(({ kind, groups }) => kind === 'clock' && groups.flat().includes(node));
+  return TIMEOUT_MS_MAX / Math.min(1, ...own.map(({ rate = 0 }) => rate));
+}
+
+/** Has the server been up, without a pause, since an event? */
+function isRunning(run: RecordedRun, node: number, since: number): boolean {
   const isUp = run.statusAt(node, since).isUp && run.changesOf(node).every((each) => each.at <= since || each.isUp);
-  return isUp && !isHeldBack(run, node, since);
+  return isUp && !isHeldBack(run, node, since, ['pause']);
 }
 
 /** A vote that was granted, or a request of the current leader, even if its entries do not fit. */

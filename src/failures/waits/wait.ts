@@ -76,8 +76,13 @@ export function lastEventOf({ record }: RecordedRun, node: number, until: number
 }
 
 /** Has the test paused a node, or changed the speed of its clock, at some time after an event? */
-export function isHeldBack({ record }: RecordedRun, node: number, since: number): boolean {
-  return ['clock', 'pause'].some((kind) => {
+export function isHeldBack(
+  { record }: RecordedRun,
+  node: number,
+  since: number,
+  kinds: readonly string[] = ['clock', 'pause'],
+): boolean {
+  return kinds.some((kind) => {
     const last = record.faults.findLast((each) => each.kind === kind && each.groups.flat().includes(node));
     return last !== undefined && (!last.isRepair || last.event > since);
   });

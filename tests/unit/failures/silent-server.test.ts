@@ -47,7 +47,13 @@ test.each([
   ['a former leader lacks its timer', {}, 'raft.leader-election/restart-timer'],
   ['any other server resets it wrongly', { hasLed: false }, 'raft.leader-election/reset-timer'],
   ['one that grants its vote is right', { isGranted: true }, undefined],
-  ['one with a slow clock is right', { faults: [slowClock] }, undefined],
+  ['one with a slow clock is right', { faults: [{ ...slowClock, rate: 0.1 }] }, undefined],
+  ['one with a clock of unknown speed is right', { faults: [slowClock] }, undefined],
+  [
+    'one that is late even by its slow clock is not',
+    { hasLed: false, faults: [{ ...slowClock, rate: 0.5 }] },
+    'raft.leader-election/reset-timer',
+  ],
 ])('of the servers that start no election, %s', (_, options, rule) => {
   const { node, mistake } = silentServer(runOf(options), [1, 0], 0);
   expect([node, mistake?.rule]).toEqual([0, rule]);

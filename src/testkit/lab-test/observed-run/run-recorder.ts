@@ -145,6 +145,7 @@ export class RunRecorder implements Observer {
       kind: fault.kind,
       groups: kindOf(fault).groups(fault),
       isRepair,
+      ...(fault.kind === 'clock' && !fault.jumpMs && { rate: fault.rate }),
       cutOff: servers.filter((server) => isCutOff(server, world, servers)).map(({ id }) => id),
     });
   }
