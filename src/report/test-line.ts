@@ -5,7 +5,7 @@ import type { TestReport } from './document.ts';
 import { testName } from './test-name.ts';
 import type { TestOutcome } from './test-outcome.ts';
 
-const LABELS: Record<TestReport['status'], string> = {
+export const LABELS: Record<TestReport['status'], string> = {
   passed: 'ok',
   failed: 'FAIL',
   timeout: 'TIMEOUT',

@@ -22,7 +22,7 @@ test.each([
 test('the troubleshooting page has a row for every status, finding and exit code', () => {
   const rows = [
     ...Object.entries(LABELS).map(([status, label]) => `| \`${label}\` | \`${status}\` |`),
-    '| `WARNING` |',
+    '| `warning` |',
     ...Object.values(EXIT).map((code) => `| ${code} |`),
   ];
   expect(rows.filter((row) => !read('troubleshooting.md').includes(`\n${row}`))).toEqual([]);

@@ -70,8 +70,13 @@ function afterHandover(trail: Trail, { atSource, arrival }: Move): OutOfTurn | u
   if (origin === undefined || store?.write === undefined) return undefined;
   const text = textOf(arrival) ?? '';
   const between = later.slice(0, later.indexOf(store));
-  const newer = new Set(later.slice(between.length).map(textOf)).difference(new Set([text, undefined]));
-  const isPassedOn = ofKey.some((each) => !isSameGroup(run, each, store) && newer.has(textOf(each)));
+  const newer = new Set(
+    later
+      .slice(between.length)
+      .map(textOf)
+      .filter((each) => each !== text && each !== undefined),
+  );
+  const isPassedOn = ofKey.some((each) => !isSameGroup(run, each, store) && newer.has(textOf(each) ?? text));
   if (isPassedOn || between.some((each) => each.carrier || (textOf(each) ?? text) !== text)) return undefined;
   const { node, event } = store.step;
   const { out, back } = transfersOf(trail, text, { node, since: origin.step.event, until: event });
