@@ -183,7 +183,7 @@ checkProperty(
   'the page makes the runs of a pipe, and gives the same verdicts',
   fc.property(COMMANDS, ({ plan, runOf }) => {
     const grid = new ResultGrid(plan, ['3A'], PIPE);
-    for (const lab of grid.labs) Object.assign(lab, { isStale: false, build: { code: 'code' } });
+    for (const lab of grid.labs) Object.assign(lab, { isStale: false, build: { id: 'sources', code: 'code' } });
     const next = () => {
       grid.reschedule();
       return grid.due()[0];

@@ -55,7 +55,7 @@ export const NOTE = {
   /** 0 ⇥ JSON: the student's statements that have run in the step, and what they have changed (`variables/code-note.ts`) */
   code: 'K',
   /** 0 ⇥ JSON: a service has called its Raft's `Start` (`variables/start-note.ts`) */
-  start: 'S',
+  start: 'B',
 } as const;
 
 /** Limits of one field, beside those of `../../run-limits.ts`; beyond them the step is a protocol violation. */
