@@ -15,7 +15,7 @@ export const STORE_ADVICE = {
   'services.acknowledged-writes-last/own-entry':
     'another leader may commit a different command at the index that start() returned: before you reply, compare the applied entry with yours, by its term or by an id that no other request has',
   'services.acknowledged-writes-last/after-apply':
-    'appending to the log promises nothing: report success only after the request’s own entry has been applied, and otherwise make the clerk retry',
+    'an appended entry may still be lost: report success only after the request’s own entry has been applied, and otherwise make the clerk retry',
   'services.acknowledged-writes-last/only-duplicates':
     'a write needs no new entry only if this very request has been executed: keep a number for each client, and change it only when you apply an entry',
   'services.acknowledged-writes-last/execute':

@@ -17,13 +17,13 @@ const ROWS: Record<keyof typeof RUN_LIMITS, string> = {
   effectsPerStep: `${showNumber(counts.effectsPerStep)} actions`,
   stepChars: `actions, ${stepChars / 2 ** 20} MB`,
   messageChars: `one message | ${messageChars / 2 ** 20} MB`,
-  nesting: `${showNumber(nesting)} brackets`,
+  nesting: `${showNumber(nesting)} levels of nested brackets`,
   buffersPerHeap: `| ${counts.buffersPerHeap === 1 ? '' : `${counts.buffersPerHeap} × `}\`limits.memoryMb\` |`,
 };
 
 test.each(Object.entries(ROWS))('the manual’s table of budgets has the limit %s', (_, words) => {
   const [, budgets] = readFileSync(packagePath('docs', 'reference', 'limits.md'), 'utf8').split(
-    /^## Budgets|^## Prints/m,
+    /^## Budgets|^## Memory of/m,
   );
   expect(budgets).toContain(words);
 });

@@ -160,7 +160,13 @@ test('a run that only its delayed messages make too slow has no verdict in any c
 });
 
 test('the costs in the list add up to the points that are lost', async () => {
-  const options = ['--seeds', '1', '--jobs', '1', '--course', '2022', '--submission', buggyReference(votesTwice)];
+  const staleLeaderResetsTimer = {
+    file: 'raft/append-entries.ts',
+    from: 'return { term: server.currentTerm, success: false };\n  recogniseLeader(server, args.term);\n  const',
+    to: 'return server.electionTimer.restart(), { term: server.currentTerm, success: false };\n  recogniseLeader(server, args.term);\n  const',
+  };
+  const folder = buggyReference(votesTwice, staleLeaderResetsTimer);
+  const options = ['--seeds', '1', '--jobs', '1', '--course', '2022', '--submission', folder];
   for (const more of [[], ['--bail']]) {
     const { stdout } = await labs(['test', '2A', '--reporter', 'list', ...options, ...more]);
     const printed = [...stdout.matchAll(/(?:costs|leave|so) ([\d.]+) points?/g)].map(([, points]) => Number(points));

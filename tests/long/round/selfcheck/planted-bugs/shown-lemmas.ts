@@ -36,6 +36,9 @@ export const SHOWN_BY: Readonly<Record<string, string>> = {
   filesStayIntact: 'typescript/M10',
   reducesKeyOnce: 'typescript/M07',
   endsWhenDone: 'typescript/M20',
+  reducesAfterMaps: 'typescript/M02',
+  keepsWorkersBusy: 'typescript/M08',
+  givesTaskOnce: 'typescript/M12',
 };
 
 type Edit = [file: string, find: string, replace: string];
@@ -128,6 +131,11 @@ export const SHOWN_BY_OWN_BUG: Readonly<Record<string, BuggySolution>> = {
     'log, lastIncludedIndex, lastIncludedTerm)',
     'log, lastIncludedIndex, args.term)',
   ]),
+  readsEveryMap: {
+    solution: 'typescript',
+    test: 'mapreduce/indexer',
+    patches: [{ file: 'mapreduce/run-reduce.ts', find: 'let map = 0', replace: 'let map = 1' }],
+  },
   runsGivenTask: {
     solution: 'go',
     test: 'mapreduce/wc',
