@@ -3,10 +3,12 @@ import type { StackMap } from '../../runner/submission/stack-map.ts';
 import type { RecordedCode, RecordedStep, RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { Effect } from '../source/effects.ts';
 import { Program } from '../source/program.ts';
-import { inputsOf, partsOf, type Stmt } from '../source/syntax.ts';
+import { exprsOf, inputsOf, isOperation, lastName, partsOf, type Stmt } from '../source/syntax.ts';
 import { CodeOfRun, type OwnCode, type Statement } from './code-of-run.ts';
 import { findOwnCode } from './find-own-code.ts';
 import type { SourceFiles } from './source-files.ts';
+
+const COMPARISONS = ['==', '!=', '===', '!==', '<', '<=', '>', '>='];
 
 /** Finds the statements of a record, and parses their files. */
 export function parseOwnCode(
@@ -49,6 +51,13 @@ export class ParsedCode extends CodeOfRun {
         .flatMap(partsOf)
         .some((each) => each.kind === 'field' && each.name === field && each.of.text !== stmt?.func.receiver?.name);
     return this.code.statements.filter((each) => reads(this.stmtOf(each)));
+  }
+
+  /** Does any statement compare a variable or a field of this name, or something that it computes from it? */
+  compares(name: string): boolean {
+    return this.program.stmts
+      .flatMap(exprsOf)
+      .some((each) => isOperation(each, ...COMPARISONS) && partsOf(each).some((part) => lastName(part) === name));
   }
 
   /** Go's sites are lines, and so belong to the first statement of their function there. Those of TypeScript have a column. */

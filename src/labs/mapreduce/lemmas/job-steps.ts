@@ -4,7 +4,7 @@ import { basename } from 'node:path';
 import { cause, type KeyEvent, mistake } from '../../../failures/obligations/key-event.ts';
 import { type Facts, stepsOf } from '../../../failures/obligations/obligation.ts';
 import { isCondition, type Ran } from '../../../failures/own-code/code-of-run.ts';
-import { describeDifference } from '../../../failures/own-code/variable.ts';
+import { type Difference, describeDifference, nameIn } from '../../../failures/own-code/variable.ts';
 import type { Focus } from '../../../failures/slice/focus.ts';
 import type { Action } from '../../../testkit/lab-test/actions/action.ts';
 import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
@@ -75,20 +75,23 @@ export function partingFrom({ run, code }: Facts, event: number, usualEvents: re
 
 /**
  * The last report before an event that changes the coordinator's state, although the task had been reported before. That is a
- * mistake if it changes a counter, or stores a file of the task.
+ * mistake if it changes a counter on which a decision depends, or stores a file of the task.
  */
 export function surplusReport({ run, code }: Facts, until: number, file?: string): KeyEvent[] {
   const attempts = taskAttemptsOf(run);
   // The request that reports a task may also ask for the next one.
   const giving = new Set(run.step(attempts[0]?.given.sent)?.changes?.map(([, , site]) => site));
+  const isCount = ({ path, before, after }: Difference) =>
+    Math.abs(Number(after) - Number(before)) === 1 &&
+    code?.compares(nameIn(path.findLast((segment) => segment.startsWith('.')) ?? '')) === true;
   const found = attempts.flatMap((attempt) => {
     const step = run.step(attempt.report?.arrived);
     if (step === undefined || step.event > until || !isReported(run, attempt, step.event - 1)) return [];
     const changes = (code?.variables.differencesIn(step) ?? []).filter(
       ({ site, after }) => !giving.has(site) && !after?.startsWith('at '),
     );
-    const counted = changes.findLast(({ before, after, site }) =>
-      file === undefined ? Math.abs(Number(after) - Number(before)) === 1 : storesFile(attempt, step, site, file),
+    const counted = changes.findLast((each) =>
+      file === undefined ? isCount(each) : storesFile(attempt, step, each.site, file),
     );
     const change = file === undefined ? (counted ?? changes.at(-1)) : counted;
     if (change === undefined) return [];

@@ -132,6 +132,22 @@ test.each([
   expect(waits.map((wait) => wait.text)).toEqual([expect.stringMatching(text)]);
 });
 
+test.each([
+  ['a decision depends on it', 'if (this.reports < 0) return;', /^has counted a second report/],
+  ['it is only a statistic', '', /^has not returned true from done/],
+])('a counter of all reports is blamed for a hang only if %s', async (_, check, text) => {
+  const { waits } = await withStatements('straggler', [
+    edit('task-table.ts', '  /** Counts a task once', '  private reports = 0;\n  /** Counts a task once'),
+    edit(
+      'task-table.ts',
+      'complete(number: number): void {',
+      `complete(number: number): void {\nthis.reports++;\n${check}`,
+    ),
+    edit('coordinator.ts', '() => reduces.isCompleted', '() => false'),
+  ]);
+  expect(waits.map((wait) => wait.text)).toEqual([expect.stringMatching(text)]);
+});
+
 test('a coordinator that lists the files of two attempts is blamed, and not the worker that reads them', async () => {
   const { run, keyEvents } = (await withStatements('straggler', listingFiles('made[number]'))).explanation;
   const mistakes = keyEvents.filter(({ role }) => role === 'mistake');
