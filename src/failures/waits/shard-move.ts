@@ -131,9 +131,9 @@ function askedInVain({ run, requests }: Move): Wait | undefined {
   );
 }
 
-/** A request for a shard that has never succeeded, and that nobody sends any more. */
+/** A request for the shard that has never succeeded, and that nobody sends any more. */
 function abandonedRequest({ run, requests, shard }: Move): Wait | undefined {
-  const moves = requests.filter(({ args }) => shardsIn(run.value(args)).length > 0);
+  const moves = requests.filter(({ args }) => shardsIn(run.value(args)).includes(shard));
   const overdue = eventBeforeEnd(run, RETRY_MS);
   const abandoned = groupsOf(moves, ({ from, to, method, args }) =>
     JSON.stringify([
@@ -150,8 +150,7 @@ function abandonedRequest({ run, requests, shard }: Move): Wait | undefined {
     const hasSucceeded = alike.some((each) => each.args === last?.args && endOf(run, each, END) === 'answered');
     return last && !hasSucceeded && failed.every(({ sent }) => sent <= overdue) ? { last, series, failed } : [];
   });
-  const isOfShard = ({ last }: (typeof abandoned)[number]) => shardsIn(run.value(last.args)).includes(shard);
-  const { last, series, failed } = abandoned.findLast(isOfShard) ?? abandoned[0] ?? {};
+  const { last, series, failed } = abandoned.at(-1) ?? {};
   if (last === undefined || series === undefined) return undefined;
   // The record may end before the run, and an RPC may still be on its way, so only this silence is known.
   const silence = `between ${timeOf(run, (failed?.at(-1) ?? last).sent)} and ${timeOf(run, END)}`;
