@@ -79,8 +79,15 @@ function wouldShow(trail: Trail, write: Write, until: number): boolean {
   const since = committedIn(run).filter(({ step }) => step.event > write.call && step.event <= until);
   // The record cuts a long command.
   if (since.some(({ command }) => run.record.texts[command]?.endsWith('…'))) return false;
-  return since.length === 0 || keyChangesOf(trail).log.startedFor(write).length > 0 || showsWrites(run, write);
+  const isStarted = keyChangesOf(trail).log.startedFor(write).length > 0;
+  return since.length === 0 || (isStarted && appliedAsStarted(run).length > 0) || showsWrites(run, write);
 }
+
+/** The entries that are applied in the form in which `Start` got them. A Raft may wrap or encode the commands. */
+const appliedAsStarted = oncePerRun((run): readonly Entry[] => {
+  const started = new Set(startedIn(run).map(({ command }) => command));
+  return committedIn(run).filter(({ command }) => started.has(command));
+});
 
 /** Does the log have the key and the text of another write? */
 function showsWrites(run: RecordedRun, { text }: Write): boolean {
