@@ -3,6 +3,8 @@ import { textOrBytes } from './decode-text.ts';
 /** `AppendPacked` in `src/languages/go/guest/node/json.go` writes these characters, and those below a space, as `~` and one more. */
 const PACKED = '"\\~';
 const FIRST_CODE = 0xa0;
+/** Go counts its seconds from the year 1. */
+const UNIX_EPOCH_S = 62_135_596_800;
 
 /** The bytes of a text that a Go program has put into a message, one in each character. */
 export function unpackedBytes(text: string): string {
@@ -16,6 +18,15 @@ export function unpackedBytes(text: string): string {
 export function textOfBytes(bytes: string): string {
   if (!/[\x80-\xff]/.test(bytes) || /[\u0100-\uffff]/.test(bytes)) return bytes;
   return textOrBytes(Uint8Array.from(bytes, (byte) => byte.charCodeAt(0)));
+}
+
+/** Bytes of a Go program for people: a `time.Time` as Go prints it in UTC, and anything else as text. */
+export function readableBytes(bytes: string): string {
+  if (bytes.length !== 15 || !bytes.startsWith('\x01\0\0\0')) return textOfBytes(bytes);
+  const view = new DataView(Uint8Array.from(bytes, (byte) => byte.charCodeAt(0)).buffer);
+  const date = new Date((Number(view.getBigInt64(1)) - UNIX_EPOCH_S) * 1_000).toISOString();
+  const fraction = `.${String(view.getUint32(9)).padStart(9, '0')}`.replace(/\.?0*$/, '');
+  return `${date.slice(0, -5).replace('T', ' ')}${fraction}`;
 }
 
 /** A message that cites JSON of a Go program, with the quotes inside its texts written as JSON writes them. */

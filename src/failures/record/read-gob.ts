@@ -1,4 +1,4 @@
-import { textOfBytes } from '../../base/packed-text.ts';
+import { readableBytes } from '../../base/packed-text.ts';
 import { shownText } from '../../base/shown-text.ts';
 import type { Json } from '../../testkit/lab-test/observed-run/read-json.ts';
 
@@ -163,7 +163,7 @@ class GobReader {
   #text(): string {
     const length = this.#count();
     this.#at += length;
-    return shownText(textOfBytes(this.#bytes.slice(this.#at - length, this.#at)), Number.POSITIVE_INFINITY);
+    return shownText(readableBytes(this.#bytes.slice(this.#at - length, this.#at)), Number.POSITIVE_INFINITY);
   }
 
   /** A number of bytes or of items, each of which takes a byte at least. */

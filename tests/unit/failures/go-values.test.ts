@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { packedBytes } from '../../../src/base/packed-text.ts';
 import { shorten, showCommand } from '../../../src/failures/record/describe-step.ts';
 import { readJson } from '../../../src/testkit/lab-test/observed-run/read-json.ts';
 
@@ -9,6 +10,14 @@ test('texts of a Go program are unpacked, and what a terminal would obey is name
 test('texts of a program in TypeScript stay as they are', () => {
   const texts = ['é ~ 汉', 'a "b" ~À', '1234567890123456789'];
   expect(readJson(JSON.stringify(texts))).toEqual(texts);
+});
+
+test.each([
+  ['01 0000000000000000 00000000 ffff', '0001-01-01 00:00:00'],
+  ['01 0000000ed96ebf81 0bebc359 ffff', '2022-01-11 00:00:01.200000345'],
+])('the bytes %s of a time.Time are shown as %s', (hex, shown) => {
+  const bytes = Buffer.from(hex.replaceAll(' ', ''), 'hex').toString('latin1');
+  expect(readJson(`"${packedBytes(bytes)}"`)).toBe(shown);
 });
 
 test('a large id keeps its digits', () => {

@@ -1,4 +1,4 @@
-import { textOfBytes, unpackedBytes } from '../../../base/packed-text.ts';
+import { readableBytes, unpackedBytes } from '../../../base/packed-text.ts';
 import { shownText } from '../../../base/shown-text.ts';
 
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
@@ -30,6 +30,6 @@ export function isLargeNumber(text: string): boolean {
 function readable(token: string): string {
   if (!token.startsWith('"')) return isLargeNumber(token) ? `"${token}"` : token;
   // A packed text has no backslash.
-  const text = token.includes('\\') ? (JSON.parse(token) as string) : textOfBytes(unpackedBytes(token.slice(1, -1)));
+  const text = token.includes('\\') ? (JSON.parse(token) as string) : readableBytes(unpackedBytes(token.slice(1, -1)));
   return JSON.stringify(shownText(text, Number.POSITIVE_INFINITY));
 }
