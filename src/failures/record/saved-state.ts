@@ -36,13 +36,17 @@ const STATE_CHARS_MAX = 1_000_000;
 export function stateAt(run: RecordedRun, node: number, event: number): SavedState {
   const text = run.savedAt(node, event);
   const read = fieldsOf(text);
-  const all = (read ?? []).map(([name, value]): Field => [namesOf(run).get(name) ?? name, value]);
+  const meanings = meaningsOf(run);
+  const all = (read ?? []).map(([name, value]): Field => [(isUnnamed(name) && meanings.get(name)) || name, value]);
   const [logName, entries = []] = all.find(isLog) ?? [];
-  const included = Number(all.find(([name]) => SNAPSHOT_INDEX.test(name))?.[1] ?? 0);
+  const [, included = 0] =
+    read?.find(([name]) => SNAPSHOT_INDEX.test(name)) ??
+    read?.find(([name]) => meanings.get(name) === 'lastIncludedIndex') ??
+    [];
   return {
     fields: new Map(all.filter(([name]) => name !== logName)),
     logName,
-    ...logOf(entries as readonly Json[], included, headOf(run).isKept),
+    ...logOf(entries as readonly Json[], Number(included), headOf(run).isKept),
     opaqueLength: read === undefined ? text.length : undefined,
   };
 }
@@ -71,10 +75,10 @@ function fieldsOf(text: string): Field[] | undefined {
 }
 
 /**
- * Gob saves numbers without their names, and programs save them in any order. So a number gets the name of what it was equal to
+ * Gob saves numbers without their names, and programs choose their own names and order. So a number means what it was equal to
  * whenever servers voted or took a snapshot.
  */
-const namesOf = oncePerRun((run): ReadonlyMap<string, string> => {
+const meaningsOf = oncePerRun((run): ReadonlyMap<string, string> => {
   const votes = spread(answeredCalls(run).filter(({ kind, isAccepted }) => kind === 'vote' && isAccepted));
   const candidacies = spread(raftCalls(run).filter(({ kind }) => kind === 'vote'));
   const moments = [
@@ -97,8 +101,7 @@ const namesOf = oncePerRun((run): ReadonlyMap<string, string> => {
     const matches = new Map<string, number>();
     for (const { node, event, value } of list) {
       for (const [name, saved] of fieldsOf(run.savedAt(node, event)) ?? []) {
-        if (saved === value && name.startsWith('value ') && !names.has(name))
-          matches.set(name, (matches.get(name) ?? 0) + 1);
+        if (saved === value && !names.has(name)) matches.set(name, (matches.get(name) ?? 0) + 1);
       }
     }
     const [best] = [...matches].sort(([, a], [, b]) => b - a);
@@ -114,13 +117,17 @@ const headOf = oncePerRun((run) => {
   return { isKept: Array.isArray(log) && termOfEntry(log[0]) <= 0 };
 });
 
+function isUnnamed(name: string): boolean {
+  return name.startsWith('value ');
+}
+
 function spread<Item>(items: readonly Item[]): Item[] {
   return items.filter((_item, place) => place % Math.ceil(items.length / SAMPLES) === 0);
 }
 
 /** A list of entries that have a term. An empty list counts if it is called log. */
 function isLog([name, value]: Field): boolean {
-  if (!Array.isArray(value) || name.startsWith('value ')) return false;
+  if (!Array.isArray(value) || isUnnamed(name)) return false;
   return value.length === 0 ? /log|entries/i.test(name) : value.every((entry) => !Number.isNaN(termOfEntry(entry)));
 }
 
