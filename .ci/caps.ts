@@ -1,6 +1,6 @@
 // A test that fills the memory or the disk would take the whole machine with it, and leave no trace of which test it was.
 import { execFile } from 'node:child_process';
-import { processTree, writtenMemoryBytes } from '../bench/process-tree.mjs';
+import { killEach, treeOf, usageOf } from '../src/base/sandbox/process-tree.ts';
 
 export interface Usage {
   memoryMb: number;
@@ -15,7 +15,8 @@ const NAMES: Record<keyof Usage, string> = { memoryMb: 'memory', diskMb: 'tempor
 
 /** Samples the memory of a process with its descendants, and the size of their temporary folder. It kills them at a cap. */
 export class Caps implements Disposable {
-  readonly peak: Usage = { memoryMb: 0, diskMb: 0 };
+  /** It lacks what has never been sampled. */
+  readonly peak: Partial<Usage> = {};
   /** The cap that was exceeded, in words. */
   excess: string | undefined;
   readonly #pid: number;
@@ -25,11 +26,10 @@ export class Caps implements Disposable {
   constructor(pid: number, folder: string, caps: Usage = CAPS) {
     this.#pid = pid;
     this.#caps = caps;
-    const sampleMemory = (): void =>
-      this.#note('memoryMb', processTree(pid).reduce((sum, each) => sum + writtenMemoryBytes(each), 0) / 2 ** 20);
+    const sampleMemory = (): void => this.#note('memoryMb', usageOf(pid).bytes / 2 ** 20);
     // `du` also fails for files that vanish meanwhile, but still prints the sum.
     const sampleDisk = (): unknown =>
-      execFile('du', ['-sm', folder], (_, sum) => this.#note('diskMb', Number.parseInt(sum, 10) || 0));
+      execFile('du', ['-sm', folder], (_, sum) => this.#note('diskMb', Number.parseInt(sum, 10)));
     this.#timers.use(setInterval(sampleMemory, MEMORY_EVERY_MS));
     this.#timers.use(setInterval(sampleDisk, DISK_EVERY_MS));
   }
@@ -39,18 +39,10 @@ export class Caps implements Disposable {
   }
 
   #note(what: keyof Usage, megabytes: number): void {
-    if (this.#timers.disposed) return;
-    this.peak[what] = Math.max(this.peak[what], Math.ceil(megabytes));
+    if (this.#timers.disposed || Number.isNaN(megabytes)) return;
+    this.peak[what] = Math.max(this.peak[what] ?? 0, Math.ceil(megabytes));
     if (megabytes <= this.#caps[what]) return;
     this.excess = `was killed with ${this.peak[what]} MB of ${NAMES[what]}; .ci/caps.ts allows ${this.#caps[what]} MB`;
-    for (const pid of processTree(this.#pid)) kill(pid);
-  }
-}
-
-function kill(pid: number): void {
-  try {
-    process.kill(pid, 'SIGKILL');
-  } catch {
-    // It has ended meanwhile.
+    killEach(treeOf(this.#pid));
   }
 }

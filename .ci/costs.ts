@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import type { Usage } from './caps.ts';
 
-export interface Cost extends Usage {
+export interface Cost extends Partial<Usage> {
   cpuS: number;
 }
 
@@ -21,7 +21,8 @@ export function parseCosts(text: string): Costs {
   return new Map(
     rows.map((row) => {
       const [name = '', cpuS, memoryMb, diskMb] = row.split('\t');
-      return [name, { cpuS: Number(cpuS), memoryMb: Number(memoryMb), diskMb: Number(diskMb) }];
+      const sampled = { ...(memoryMb && { memoryMb: Number(memoryMb) }), ...(diskMb && { diskMb: Number(diskMb) }) };
+      return [name, { cpuS: Number(cpuS), ...sampled }];
     }),
   );
 }

@@ -63,7 +63,8 @@ export class Runner {
         // A job that was skipped has no result, and is still to be done.
         const isSkipped = hasPassed && outcome.exitCode !== 0;
         if (!isSkipped) onEnd?.(job, hasPassed, cost);
-        const time = cost === undefined ? '' : `  (${cost.cpuS} s of CPU time, ${cost.memoryMb} MB)`;
+        const memory = cost?.memoryMb === undefined ? '' : `, ${cost.memoryMb} MB`;
+        const time = cost === undefined ? '' : `  (${cost.cpuS} s of CPU time${memory})`;
         console.log(hasPassed ? `ok    ${job.name}${time}` : `FAIL  ${job.name}${time}\n${outcome.output}`);
       }
     };

@@ -26,12 +26,6 @@ export function peakBytes(pid) {
   return 1024 * Number(/^VmHWM:\s+(\d+)/m.exec(textOf(`/proc/${pid}/status`))?.[1] ?? 0);
 }
 
-/** The memory that a process has written to, which Linux cannot drop. It is much cheaper to read than `memoryBytes`. */
-export function writtenMemoryBytes(pid) {
-  const sizes = textOf(`/proc/${pid}/status`).matchAll(/^Rss(?:Anon|Shmem):\s+(\d+)/gm);
-  return 1024 * sizes.reduce((sum, [, kilobytes]) => sum + Number(kilobytes), 0);
-}
-
 function textOf(path) {
   try {
     return readFileSync(path, 'utf8');

@@ -1,6 +1,15 @@
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { appendFileSync, chmodSync, cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  chmodSync,
+  cpSync,
+  existsSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { Caps } from '../../../.ci/caps.ts';
@@ -38,7 +47,7 @@ function project() {
   });
   chmodSync(join(cwd, 'tests/platforms/wine'), 0o755);
   cpSync(packagePath('.ci'), join(cwd, '.ci'), { recursive: true });
-  cpSync(packagePath('bench', 'process-tree.mjs'), join(cwd, 'bench', 'process-tree.mjs'));
+  symlinkSync(packagePath('src'), join(cwd, 'src'));
   for (const name of ['install', 'compile-go-libraries']) writeFileSync(join(cwd, '.ci', name), '#!/bin/sh\n');
   writeFileSync(join(cwd, '.ci', 'gate.txt'), 'tests/long/cli/a.test.ts\n');
   rmSync(join(cwd, PROGRESS), { force: true });
