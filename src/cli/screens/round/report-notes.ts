@@ -6,7 +6,6 @@ import { type Plan, searchesWhileIdle } from '../../../round/plan/plan.ts';
 import { lacksGradedSeeds } from '../../../round/plan/seeds.ts';
 import type { LoadedConfig } from '../../../runner/config/load-config.ts';
 import { loweredLimits } from '../../../runner/config/schema.ts';
-import { joinToken } from '../../../runner/execution/token.ts';
 import type { FinishedRun } from '../../../runner/verdict/run-result.ts';
 import { isSearch } from '../../../testkit/lab-test/lab-test.ts';
 
@@ -14,12 +13,8 @@ import { isSearch } from '../../../testkit/lab-test/lab-test.ts';
 const MORE_SEEDS = 20;
 const PARTS_MAX = 12;
 
-/** Says that a replayed run has passed. Or that the parts of a report have, if all their tests have, and how to run more. */
+/** Says that the parts of a report have passed, if all their tests have, and how to run more. */
 export function passedNote({ parts }: ReportDocument, plan: Plan): string[] {
-  if (plan.settings.command === 'replay')
-    return parts.flatMap(({ tests }) =>
-      tests.flatMap((run) => (run.status === 'passed' ? `${joinToken(run)} has passed.` : [])),
-    );
   const { course, suite } = plan.workspace.config;
   const isWhole = parts.every((part) =>
     testsOf(course, part.id).every((test) => !isInSuite(test, suite) || part.tests.some(({ id }) => id === test.id)),

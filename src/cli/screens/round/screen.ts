@@ -12,13 +12,14 @@ import type { NextStep } from '../../../report/closing-lines.ts';
 import type { FailureReport, ReportDocument, RunContext, TestReport } from '../../../report/document.ts';
 import { outcomesOf, type TestOutcome } from '../../../report/test-outcome.ts';
 import { type Changes, noteLastRun } from '../../../round/last-run.ts';
-import { runsOf } from '../../../round/plan/plan.ts';
+import { type Plan, runsOf } from '../../../round/plan/plan.ts';
 import { sameCodeOptions } from '../../../round/plan/replay-context.ts';
 import { isInteractive } from '../../../round/plan/schedule-rules.ts';
 import type { Workspace } from '../../../round/plan/workspace.ts';
 import type { RoundListener, TestRound } from '../../../round/test-round.ts';
 import type { LoadedConfig } from '../../../runner/config/load-config.ts';
 import type { Schedule } from '../../../runner/execution/schedule/schedule.ts';
+import { joinToken } from '../../../runner/execution/token.ts';
 import { type FinishedRun, isPending, skippedResult } from '../../../runner/verdict/run-result.ts';
 import { partOf } from '../../../testkit/lab-test/lab-test.ts';
 import { AnswersSoFar } from './answers-so-far.ts';
@@ -43,7 +44,6 @@ export async function openScreen(
   { context, startedAtMs }: { context: RunContext; startedAtMs: number },
 ): Promise<Screen> {
   const { settings, workspace, notBegun: stubs } = round.plan;
-  const { config, submission } = workspace;
   const { style } = settings;
   const hasLog = settings.log !== undefined;
   const title = reportTitle(workspace);
@@ -84,30 +84,14 @@ export async function openScreen(
       }),
     stop: progress.stop,
     finish(whole, notes) {
-      const document = settings.command === 'replay' ? withoutLaterFailures(whole) : whole;
-      const causes = causesOf(document);
-      // `labs explain 2` means the report that a person has read.
-      const isRead = style !== undefined && settings.command !== 'replay';
-      const changes = isRead ? changeLines(noteLastRun(submission.folder, document, causes, settings.code)) : [];
-      const sameCode = sameCodeOptions(settings.code);
-      const isUnfinished = round.allowance?.signal.aborted && causes.length > 0;
-      const next =
-        style === 'text' && isRead
-          ? nextStep(causes[0], document, config, sameCode).map((step) =>
-              isUnfinished ? { ...step, purpose: UNFINISHED } : step,
-            )
-          : style === 'text' && causes[0]
-            ? explainStep(causes[0])
-            : nextSteps(document, config, sameCode);
-      const steps = stubs.hasStopped && causes.length === 0 ? stubs.next : next;
-      const ofRound = round.notesOn(document, context);
+      const ofRound = round.notesOn(whole, context);
       if (style === undefined) printNotes('note', ofRound);
-      const passed = style === 'text' && ofRound.length === 0 ? passedNote(document, round.plan) : [];
+      const { document, next, passed, ...kept } =
+        settings.command === 'replay' ? endOfReplay(whole, round.plan) : endOfTests(whole, round, ofRound);
       progress.finish(document, {
-        next: settings.checksDeterminism ? [] : steps,
-        notes: [...stubs.notes, ...passed, ...notes, ...ofRound],
-        changes,
-        isKept: isRead,
+        next: settings.checksDeterminism ? [] : next,
+        notes: [...stubs.notes, ...(style === 'text' ? passed : []), ...notes, ...ofRound],
+        ...kept,
         rowsBelow: settings.watches ? rowsOf(layOut(waitingLine(), windowColumns())) : 0,
         hasStopped: isInteractive() && (latest?.isStopping === true || isCutShort(document)),
       });
@@ -115,13 +99,48 @@ export async function openScreen(
   };
 }
 
+/** What a command's last screen shows, and what it suggests. */
+interface Ending {
+  document: ReportDocument;
+  next: readonly NextStep[];
+  passed: string[];
+  changes: string[];
+  /** Is the report stored as the last one? */
+  isKept: boolean;
+}
+
 /** A replay is about the failure that ends its run. The one that the course's tester meets later has a token of its own. */
-function withoutLaterFailures(document: ReportDocument): ReportDocument {
-  const parts = document.parts.map((part) => ({
+function endOfReplay(whole: ReportDocument, { settings, workspace }: Plan): Ending {
+  const parts = whole.parts.map((part) => ({
     ...part,
     tests: part.tests.map(({ courseFailure: _, ...run }) => run),
   }));
-  return { ...document, parts };
+  const document = { ...whole, parts };
+  const [cause] = settings.style === 'text' ? causesOf(document) : [];
+  const next = cause ? explainStep(cause) : nextSteps(document, workspace.config, sameCodeOptions(settings.code));
+  const passed = parts.flatMap(({ tests }) =>
+    tests.flatMap((run) => (run.status === 'passed' ? `${joinToken(run)} has passed.` : [])),
+  );
+  return { document, next, passed, changes: [], isKept: false };
+}
+
+/** Also stores the report that a person reads, which is the one that `labs explain 2` means. */
+function endOfTests(document: ReportDocument, { plan, allowance }: TestRound, notes: readonly string[]): Ending {
+  const { settings, workspace, notBegun: stubs } = plan;
+  const { config, submission } = workspace;
+  const causes = causesOf(document);
+  const isKept = settings.style !== undefined;
+  const changes = isKept ? changeLines(noteLastRun(submission.folder, document, causes, settings.code)) : [];
+  const sameCode = sameCodeOptions(settings.code);
+  const isUnfinished = allowance?.signal.aborted && causes.length > 0;
+  const steps =
+    settings.style === 'text'
+      ? nextStep(causes[0], document, config, sameCode).map((step) =>
+          isUnfinished ? { ...step, purpose: UNFINISHED } : step,
+        )
+      : nextSteps(document, config, sameCode);
+  const next = stubs.hasStopped && causes.length === 0 ? stubs.next : steps;
+  return { document, next, passed: notes.length === 0 ? passedNote(document, plan) : [], changes, isKept };
 }
 
 function isCutShort({ parts }: ReportDocument): boolean {
