@@ -31,12 +31,13 @@ const MACHINE_EVENTS_PER_STEP = 3;
 const BYTES_MAX = 100_000_000;
 /** Other costs add up over a run, but a log that is too large has a step that did not trim it. */
 const OF_LOG_SIZE = [logCompaction.name, logIsTrimmed.name];
-/** So has the waste that a controller or a coordinator has decided on. A mere warning of it is not worth another run. */
+/** So has the waste that one statement causes, such as a task that is given twice. A mere warning of it is not worth another run. */
 const OF_ONE_DECISION: readonly RunFailure['observed'][] = [
   'needless-moves',
   'serial-tasks',
   'map-count',
   'task-repeated',
+  'server-grows',
 ];
 
 export interface CauseOptions {
@@ -189,7 +190,8 @@ function isOfCourse({ plannedRun, run }: FinishedRun): boolean {
   return !plannedRun.test.isExtra && plannedRun.variation?.strategy === undefined && run.courseStatus !== 'passed';
 }
 
-function mayHaveExplanation({ run: { status, digest, bytes, realClock, events }, failure }: Failed): boolean {
+/** Does `labs test` repeat a run to explain its failure? */
+export function mayHaveExplanation({ run: { status, digest, bytes, realClock, events }, failure }: Failed): boolean {
   if (digest === '' || realClock !== undefined || bytes > BYTES_MAX || pointsNowhere(failure)) return false;
   // Code that has reached a limit of the machine would take as long again. Its failure has a hint of its own.
   const wasCutOff = events === 0 && failure.event > 0;

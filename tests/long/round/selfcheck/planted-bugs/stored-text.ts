@@ -3,6 +3,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { Chalk } from 'chalk';
 import { hintsFor } from '../../../../../src/failures/explain/hint-for.ts';
 import { SourceFiles } from '../../../../../src/failures/own-code/source-files.ts';
+import { mayHaveExplanation } from '../../../../../src/failures/root-cause/add-causes.ts';
 import { rootCauseOf } from '../../../../../src/failures/root-cause/root-cause-of.ts';
 import { causesOf } from '../../../../../src/report/causes.ts';
 import { makeDocument } from '../../../../../src/report/document.ts';
@@ -29,11 +30,10 @@ export function storedText(full, { folder, faults }: { folder: string; faults: s
 /** It lacks the local variables, which would take a second build. `tests/audit` checks those. */
 function screenOf(full): string[] {
   const { plannedRun, run, workspace, folder, hint } = full;
-  const failure = {
-    ...full.failure,
-    hint: hint.text,
-    rootCause: rootCauseOf(full.failure, new SourceFiles(folder), full),
-  };
+  const files = new SourceFiles(folder);
+  const failure = mayHaveExplanation(full)
+    ? { ...full.failure, hint: hint.text, rootCause: rootCauseOf(full.failure, files, full) }
+    : { ...full.failure, rootCause: rootCauseOf(full.failure, files) };
   const shown = run.failure ? { ...run, failure, findings: undefined } : { ...run, findings: [failure] };
   const made = makeDocument([{ plannedRun, run: shown }], runContext({ settings: SETTINGS, workspace }));
   // The student works in the folder, whose path would otherwise decide where rows break.
