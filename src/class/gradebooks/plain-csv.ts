@@ -2,7 +2,7 @@ import { roundPoints } from '../../runner/verdict/points.ts';
 import { adjustmentLines } from '../grades/adjusted-points.ts';
 import { bonusOf, mayHaveBonus } from '../grades/bonus.ts';
 import type { RunIdentity, SubmissionGrade } from '../grades/class-document.ts';
-import { EXCUSE } from '../grades/shown-student.ts';
+import { EXCUSE, waiverLines } from '../grades/shown-student.ts';
 import { isExcused } from '../people/keys.ts';
 import { type Cell, type CsvOptions, csvText } from './csv-text.ts';
 import type { Gradebook } from './gradebook.ts';
@@ -20,7 +20,13 @@ const COLUMNS: Readonly<Record<string, (grade: SubmissionGrade, run: RunIdentity
   max_score: ({ points }) => roundPoints(points),
   late_days_used: ({ late }) => late?.lateDaysUsed ?? null,
   note: (grade) =>
-    [isExcused(grade) && EXCUSE, grade.problem, ...adjustmentLines(grade), grade.late?.explanation]
+    [
+      isExcused(grade) && EXCUSE,
+      grade.problem,
+      ...waiverLines(grade),
+      ...adjustmentLines(grade),
+      grade.late?.explanation,
+    ]
       .filter(Boolean)
       .join('; '),
 };

@@ -10,7 +10,7 @@ import { bonusOf, mayHaveBonus } from './bonus.ts';
 import { type ClassDocument, groupOf, type SubmissionGrade } from './class-document.ts';
 import { openReviews } from './open-reviews.ts';
 import { rankingsOf } from './rankings.ts';
-import { scoreNotes } from './shown-student.ts';
+import { waiverLines } from './shown-student.ts';
 
 /** A column's cell in a student's row. */
 type CellOf = (grade: SubmissionGrade) => string | number | null | undefined;
@@ -73,10 +73,7 @@ function columnsOf(document: ClassDocument): Record<string, CellOf> {
     ...withValues(submissions, {
       group: groupOf,
       excused: (grade) => (isExcused(grade) ? 'yes' : undefined),
-      waivers: (grade) =>
-        scoreNotes(grade)
-          .find(({ kind }) => kind === 'waiver')
-          ?.lines.join('; '),
+      waivers: (grade) => waiverLines(grade).join('; '),
     }),
   };
 }

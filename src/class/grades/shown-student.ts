@@ -39,10 +39,15 @@ export function scoreNotes(grade: SubmissionGrade): ScoreNote[] {
   });
 }
 
-function waiverNote(grade: SubmissionGrade): Note {
-  const lines = waiversOf(grade).flatMap(({ rule, spared }) =>
+/** The waivers that have helped a student. */
+export function waiverLines(grade: SubmissionGrade): string[] {
+  return waiversOf(grade).flatMap(({ rule, spared }) =>
     spared.length === 0 ? [] : `the code breaks the waived rule ${rule} in ${spared.join(', ')}`,
   );
+}
+
+function waiverNote(grade: SubmissionGrade): Note {
+  const lines = waiverLines(grade);
   return lines.length === 0 ? undefined : { label: 'waiver', lines };
 }
 

@@ -13,8 +13,12 @@ export function linkTo({ submissions }: ClassDocument, hrefs: ReadonlyMap<string
   return (id) => {
     const { label = shownLine(id), group } = students.get(id) ?? {};
     const name = html`<bdi>${label}</bdi>`;
-    return html`${hrefs.has(id) ? html`<a href="${hrefs.get(id)}">${name}</a>` : name}${group && html` <small class="group">group <bdi>${group}</bdi></small>`}`;
+    return html`${hrefs.has(id) ? html`<a href="${hrefs.get(id)}">${name}</a>` : name}${groupMarkup(group)}`;
   };
+}
+
+export function groupMarkup(group: string | undefined): Markup | undefined {
+  return group ? html` <small class="group">group <bdi>${shownLine(group)}</bdi></small>` : undefined;
 }
 
 /** A score with its notes, for the tables of the class's page. */

@@ -4,6 +4,7 @@ import type { TermDocument } from './term-document.ts';
 /** The table of a term: one row per student, with the score and the late days of each assignment. No score is a blank. */
 export function termCsv({ assignments, students }: TermDocument, options: CsvOptions): string {
   const hasBonus = students.some(({ marks }) => marks.some((mark) => mark?.bonus !== undefined));
+  const grouped = [...assignments.keys()].filter((i) => students.some(({ marks }) => marks[i]?.group));
   const header = [
     ...['student_id', 'name', 'email'],
     ...assignments.map(({ id }) => `score_${id}`),
@@ -11,6 +12,7 @@ export function termCsv({ assignments, students }: TermDocument, options: CsvOpt
     ...assignments.map(({ id }) => `late_days_${id}`),
     ...['late_days_used', 'note'],
     ...(hasBonus ? ['bonus'] : []),
+    ...grouped.map((i) => `group_${assignments[i]?.id}`),
   ];
   const rows = students.map(({ id, student, marks, score, bonus = 0, points, lateDaysUsed }) => [
     ...[id, student.name ?? '', student.email ?? ''],
@@ -25,6 +27,7 @@ export function termCsv({ assignments, students }: TermDocument, options: CsvOpt
       })
       .join('\n'),
     ...(hasBonus ? [score === null ? null : bonus] : []),
+    ...grouped.map((i) => marks[i]?.group ?? ''),
   ]);
   return csvText(header, rows, options);
 }

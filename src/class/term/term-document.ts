@@ -1,8 +1,9 @@
 import * as z from 'zod';
 import { sumPoints } from '../../runner/verdict/points.ts';
-import { adjustmentLines } from '../grades/adjusted-points.ts';
 import { bonusOf } from '../grades/bonus.ts';
+import { groupOf } from '../grades/class-document.ts';
 import type { GradedClass } from '../grades/mark-changes.ts';
+import { scoreNotes } from '../grades/shown-student.ts';
 import type { TermStudent } from './match-students.ts';
 import type { Spent } from './spend-late-days.ts';
 
@@ -13,11 +14,16 @@ const bonus = number.exactOptional().describe('The part of `score` that is a bon
 
 const mark = z.object({
   id: text.describe('The student’s id in the run of the assignment.'),
+  group: text.exactOptional().describe('The student’s group in that run.'),
   status: z.enum(['graded', 'incomplete', 'missing', 'excused']),
   score: number.nullable(),
   bonus,
   lateDaysUsed: number,
-  note: text.describe('The reason why it needs review, or the adjustments and the decision on late work; else empty.'),
+  note: text.describe('The reason why it needs review, or its waivers, adjustments and lateness; else empty.'),
+  labels: z
+    .array(text)
+    .exactOptional()
+    .describe('What bears on the score besides the code and free late days, in short.'),
   isOnlyAdjusted: z.literal(true).exactOptional().describe('Present if work that was on time has adjustments.'),
 });
 
@@ -61,8 +67,13 @@ export function termRow(
   classes: readonly (GradedClass | undefined)[],
   { lateDaysMin, lateDaysMax }: Spent,
 ): TermRow {
-  const marks = classes.map((graded, i) => markOf(graded, places[i] ?? -1));
-  const pseudonym = marks.find((each, i) => each !== null && each.id !== classes[i]?.entries[places[i] ?? -1]?.id)?.id;
+  const all = classes.map((graded, i) => markOf(graded, places[i] ?? -1));
+  const anonymous = all.filter((each, i) => each !== null && each.id !== classes[i]?.entries[places[i] ?? -1]?.id);
+  const pseudonym = anonymous[0]?.id;
+  // The name of a group would tell who has the pseudonym.
+  const marks = all.map((each) =>
+    each === null || pseudonym === undefined || anonymous.includes(each) ? each : withoutGroup(each),
+  );
   const counted = classes.filter((_, i) => marks[i]?.status !== 'excused');
   const isOpen = marks.some((each) => each?.status === 'incomplete');
   const bonus = isOpen ? 0 : sumPoints(marks.map((each) => each?.bonus ?? 0));
@@ -76,24 +87,41 @@ export function termRow(
   };
 }
 
+function withoutGroup({ group: _, ...others }: TermMark): TermMark {
+  return others;
+}
+
+/** The group that a student has in all their assignments, if there is such a group. Otherwise each mark has to name its own. */
+export function lastingGroup({ marks }: TermRow): string | undefined {
+  const [only, ...others] = new Set(marks.flatMap((each) => (each === null ? [] : [each.group])));
+  return others.length === 0 ? only : undefined;
+}
+
 function markOf(graded: GradedClass | undefined, place: number): TermMark | null {
   const grade = graded?.document.submissions[place];
   if (grade === undefined) return null;
   const { id, status, score, late, question } = grade;
+  const group = groupOf(grade);
   if (graded?.entries[place]?.student.excused === 'yes')
-    return { id, status: 'excused', score: null, lateDaysUsed: 0, note: '' };
+    return { id, ...(group && { group }), status: 'excused', score: null, lateDaysUsed: 0, note: '' };
   const lateDaysUsed = question === undefined ? (late?.lateDaysUsed ?? 0) : 0;
-  const decisions = [...adjustmentLines(grade), ...(late?.lateByMs ? [late.explanation] : [])];
+  const notes = scoreNotes(grade);
+  const isLateForFree = lateDaysUsed > 0 && late?.factor === 1;
+  const labels = notes.flatMap(({ kind, label }) =>
+    score === null || (kind === 'late' && isLateForFree) ? [] : label,
+  );
   const review = question ?? (status === 'incomplete' ? grade.problem : null);
   const isOnlyAdjusted = grade.adjustments !== undefined && !late?.lateByMs;
   const bonus = bonusOf(grade);
   return {
     id,
+    ...(group && { group }),
     status,
     score,
     ...(bonus > 0 && { bonus }),
     lateDaysUsed,
-    note: review ?? decisions.join('; '),
+    note: review ?? notes.flatMap(({ lines }) => lines).join('; '),
+    ...(labels.length > 0 && { labels }),
     ...(isOnlyAdjusted && { isOnlyAdjusted }),
   };
 }

@@ -4,8 +4,9 @@ import { html, type Markup } from '../../report/pages/markup.ts';
 import { renderPage } from '../../report/pages/render-page.ts';
 import { foldedTable } from '../pages/folded-table.ts';
 import { pageNames } from '../pages/page-names.ts';
+import { groupMarkup } from '../pages/student-markup.ts';
 import { shownPerson } from '../people/keys.ts';
-import type { TermDocument, TermMark, TermRow } from './term-document.ts';
+import { lastingGroup, type TermDocument, type TermMark, type TermRow } from './term-document.ts';
 
 /**
  * The page of a term, for its staff: the open questions, and every student's marks and late days.
@@ -21,7 +22,7 @@ export function termPage({ course, assignments, students }: TermDocument, termHr
   const open = students.flatMap((row) =>
     row.marks.flatMap((mark, i) =>
       mark?.status === 'incomplete'
-        ? html`<tr><th scope="row"><a href="${hrefOf(mark, i)}"><bdi>${shownPerson(row)}</bdi></a></th><td>${assignments[i]?.id}</td><td>${mark.note || 'Not all tests have a verdict.'}</td></tr>`
+        ? html`<tr><th scope="row"><a href="${hrefOf(mark, i)}"><bdi>${shownPerson(row)}</bdi></a>${groupMarkup(mark.group)}</th><td>${assignments[i]?.id}</td><td>${mark.note || 'Not all tests have a verdict.'}</td></tr>`
         : [],
     ),
   );
@@ -55,14 +56,14 @@ ${open.length === 0 ? html`<p>No grades need review.</p>` : foldedTable('look', 
 
 function studentRow(row: TermRow, hrefOf: (mark: TermMark, i: number) => string): Markup {
   const { marks, score, points, lateDaysUsed } = row;
+  const group = lastingGroup(row);
   const cells = marks.map((mark, i) => {
     if (mark === null) return html`<td data-value="-1">–</td>`;
     const days = mark.lateDaysUsed === 1 ? '1 late day' : `${showNumber(mark.lateDaysUsed)} late days`;
-    const lateness = mark.lateDaysUsed === 0 ? 'late' : days;
-    const remark =
-      mark.status === 'graded' && mark.note !== '' ? (mark.isOnlyAdjusted ? 'adjusted' : lateness) : undefined;
-    return html`<td data-value="${mark.score ?? -1}"><a href="${hrefOf(mark, i)}">${mark.score === null ? mark.status : scoreText(mark.score, mark.bonus)}</a>${remark && html` <small title="${mark.note}">${remark}</small>`}</td>`;
+    const labels = [...(mark.labels ?? []), ...(mark.status === 'graded' && mark.lateDaysUsed > 0 ? [days] : [])];
+    const notes = labels.map((label) => html` <small class="noted" title="${mark.note}">${label}</small>`);
+    return html`<td data-value="${mark.score ?? -1}"><a href="${hrefOf(mark, i)}">${mark.score === null ? mark.status : scoreText(mark.score, mark.bonus)}</a>${notes}${group === undefined ? groupMarkup(mark.group) : undefined}</td>`;
   });
   return html`
-<tr><th scope="row"><bdi>${shownPerson(row)}</bdi></th>${cells}<td data-value="${score ?? -1}">${score === null ? 'incomplete' : shortMark(markOfScore(score, points, row.bonus))}</td><td data-value="${lateDaysUsed ?? -1}">${lateDaysUsed ?? '?'}</td></tr>`;
+<tr><th scope="row"><bdi>${shownPerson(row)}</bdi>${groupMarkup(group)}</th>${cells}<td data-value="${score ?? -1}">${score === null ? 'incomplete' : shortMark(markOfScore(score, points, row.bonus))}</td><td data-value="${lateDaysUsed ?? -1}">${lateDaysUsed ?? '?'}</td></tr>`;
 }

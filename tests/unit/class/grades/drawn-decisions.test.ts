@@ -115,7 +115,7 @@ function viewsOf(graded, points) {
   );
   const withoutTags = (page) => page.replaceAll(/<[^>]*>/g, ' ');
   const lateMarks = document.submissions.filter(({ score, late }) => score !== null && late?.factor < 1);
-  expect(termPage(term, '..').match(/>late</g) ?? []).toHaveLength(lateMarks.length);
+  expect(termPage(term, '..').match(/>late: /g) ?? []).toHaveLength(lateMarks.length);
   // The sum of the lines that a student reads.
   const lessLosses = (textOf, pattern) =>
     document.submissions.map((each) => {
@@ -139,7 +139,10 @@ function viewsOf(graded, points) {
     ),
     'class’s page': inText(() => pages.get('index.html'), '"id":"ID"(?:(?!"score").)*"score":([\\d.]+)'),
     'live class': graded.live.map(({ score }) => score),
-    'term’s page': inText(() => withoutTags(termPage(term, '..')), ' ID\\s+([\\d.]+) (?:\\+ ([\\d.]+) bonus)?'),
+    'term’s page': inText(
+      () => withoutTags(termPage(term, '..')),
+      ' ID\\s+(?:group +\\w+ +)?([\\d.]+) (?:\\+ ([\\d.]+) bonus)?',
+    ),
     'term’s table': inCsv(termCsv(term, options), 'score'),
     spreadsheet: inCsv(plainCsv(document, options), 'score'),
     Canvas: inCsv(fillCanvasExport(canvas, document, { assignment: 'Lab' }).text, 'Lab (9)'),

@@ -14,6 +14,10 @@ import { heatMap } from '../../../../src/class/pages/heat-map.ts';
 import { Pseudonyms } from '../../../../src/class/people/pseudonyms.ts';
 import { CourseSecret } from '../../../../src/class/record/course-secret.ts';
 import { testHeading } from '../../../../src/class/run/student-case.ts';
+import { termCsv } from '../../../../src/class/term/term-csv.ts';
+import { termRow } from '../../../../src/class/term/term-document.ts';
+import { termPage } from '../../../../src/class/term/term-page.ts';
+import { termText } from '../../../../src/class/term/term-text.ts';
 import { checkProperty } from '../../../property.ts';
 import { NOTED_SPEC, notedStudent } from './noted-class.ts';
 import { classOf, gradeOf } from './small-class.ts';
@@ -52,6 +56,25 @@ function liveOf(document) {
   return gradingState({ ...graded, folder: {} }, { hasStopped: true });
 }
 
+/** A term whose assignments have the same students in the same order. The first one has their names. */
+function termOf(...documents) {
+  const entries = documents[0].submissions;
+  const classes = documents.map((document) => ({ document, entries, spec: NOTED_SPEC }));
+  return {
+    course: '',
+    assignments: documents.map((_, i) => ({ id: `lab${i}`, title: `Lab ${i}`, deadline: '', points: 3 })),
+    students: entries.map((entry, place) =>
+      termRow({ ...entry, places: documents.map(() => place) }, classes, { lateDaysMin: 0, lateDaysMax: 0 }),
+    ),
+  };
+}
+
+/** A student's row in the terminal and in the page of a term. */
+const termRowsOf = (term, i) => [
+  termText(term).split('\n')[i + 1],
+  textOf(sectionOf(termPage(term, '..'), 'marks').match(/<tr>.*?<\/tr>/gs)[i + 1]),
+];
+
 const student = fc.record({
   work: fc.constantFrom('passed', 'passed', 'failed', 'waived', 'undecided', 'absent'),
   daysLate: fc.constantFrom(0, 1, 2),
@@ -71,8 +94,9 @@ checkProperty(
     );
     const pages = new Map(classPages(document));
     const [index, terminal, live] = [pages.get('index.html'), classText(document, PLAIN), liveOf(document)];
-    const [table, exported] = [classCsv(document), plainCsv(document, { hasBom: false })].map((text) =>
-      parse(text, { columns: true }),
+    const [term, options] = [termOf(document), { hasBom: false }];
+    const [table, exported, termTable] = [classCsv(document), plainCsv(document, options), termCsv(term, options)].map(
+      (text) => parse(text, { columns: true }),
     );
     for (const [i, { work, daysLate, added, isExcused, group }] of students.entries()) {
       const grade = document.submissions[i];
@@ -99,7 +123,14 @@ checkProperty(
       for (const word of score === null ? [] : labels) expect(head).toContain(word);
       expect([head, exported[i].note].map((text) => text.includes('excused'))).toEqual([isExcused, isExcused]);
       for (const line of notes.flatMap(({ kind, lines }) => (kind === 'excused' ? [] : lines)))
-        expect(Object.values(table[i]).join()).toContain(line);
+        for (const row of [table[i], exported[i], ...(score === null || isExcused ? [] : [termTable[i]])])
+          expect(Object.values(row).join()).toContain(line);
+      // The terminal of a term writes a free late day as `1 d`.
+      const ofTerm = isExcused ? ['excused'] : score === null ? [] : labels;
+      for (const text of termRowsOf(term, i))
+        for (const word of [...ofTerm, ...(group ? [`group ${group}`] : [])])
+          expect(text.replace(/\b1 d\b/, '1 late day')).toContain(word);
+      expect(termTable[i].group_lab0 || undefined).toBe(group);
       expect([table[i].group || undefined, table[i].excused === 'yes']).toEqual([group, isExcused]);
     }
 
@@ -119,6 +150,21 @@ checkProperty(
   }),
   40,
 );
+
+test.each([
+  ['one group once', [{ group: 'red' }, { group: 'red' }], ['group red']],
+  ['two groups beside their marks', [{ group: 'red' }, { group: 'blue' }], ['group red', 'group blue']],
+])('a term names %s', (_, facts, groups) => {
+  const term = termOf(...facts.map((each) => classOf([notedStudent('ann', each)], NOTED_SPEC)));
+  for (const text of termRowsOf(term, 0)) expect(text.match(/group (red|blue)/g)).toEqual(groups);
+});
+
+test('a term does not name the group of a pseudonym', () => {
+  const students = [notedStudent('ann', { group: 'Reds' }), notedStudent('pseudonym')];
+  const term = termOf(...students.map((each) => classOf([each], NOTED_SPEC)));
+  expect(term.students).toMatchObject([{ id: 'pseudonym' }]);
+  expect(JSON.stringify(term)).not.toContain('Reds');
+});
 
 test('the mean says what it includes, also if an earlier release has stored another one', () => {
   const facts = [{ daysLate: 2 }, { added: -1 }, { work: 'failed', isExcused: true }];
