@@ -1,10 +1,7 @@
 import type { Explainer } from '../../failures/root-cause/explainer.ts';
-import { hasExtraTests } from '../../labs/courses/course.ts';
 import type { Cause } from '../../report/causes.ts';
 import type { ReportDocument, RunContext } from '../../report/document.ts';
-import { gradedPart } from '../../report/graded-part.ts';
 import type { LoadedConfig } from '../../runner/config/load-config.ts';
-import type { ReplayContext } from '../../runner/execution/replay-line.ts';
 import type { ResultCache } from '../../runner/execution/result-cache.ts';
 import type { ScheduleRules } from '../../runner/execution/schedule/rules.ts';
 import type { LoadedSubmission } from '../../runner/submission/loaded-submission.ts';
@@ -31,7 +28,8 @@ export interface Project {
   jobs: number;
   /** The scheme of the addresses that open a file in the editor: `vscode`. */
   editor: string;
-  replay: ReplayContext;
+  /** That of the terminal's report. */
+  context: RunContext;
   /** Sentences about what this machine turns off. */
   notes?: readonly string[];
   /** The runs of a lab that `labs test` would leave out now, because their code is still the stub. */
@@ -42,18 +40,4 @@ export interface Project {
   explainerOf(build: LabBuild, signal: AbortSignal): Explainer;
   /** Builds the lab of a test. @throws LabsError when it does not build. */
   load(test: LabTest, probed?: readonly ProbedFile[], signal?: AbortSignal): Promise<LoadedSubmission>;
-}
-
-/** What a report needs besides the results. */
-export function contextOf({ config, replay }: Project): RunContext {
-  return {
-    course: {
-      parts: config.course.parts.map(({ id }) => gradedPart(id, config)),
-      rule: config.grade.rule,
-      hints: config.hints === 'off' ? 'off' : 'rule',
-      hasVerdicts: hasExtraTests(config.course),
-    },
-    submission: '',
-    replay,
-  };
 }

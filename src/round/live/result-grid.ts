@@ -68,8 +68,8 @@ export interface Slot {
   isExtra: boolean;
   /** The last run. It stays until there is a newer one, so that a save does not clear the score. */
   run?: RunResult | undefined;
-  /** The `code` of the build that it ran, or that build's `id` if the run names lines: a comment changes no verdict, but moves lines. */
-  code?: string | undefined;
+  /** The build that it ran. */
+  build?: Pick<LabBuild, 'code' | 'id'> | undefined;
   /** The same run as a report shows it, once its causes were sought. It may have been shrunk. */
   explained?: FinishedRun | undefined;
   work?: number | undefined;
@@ -90,7 +90,7 @@ export class ResultGrid {
   focus: RunName | null = null;
   /** Parts that the student has asked for. They wait for no other part. */
   readonly #chosen: Set<string>;
-  readonly #verdicts = new LruCache<Pick<Slot, 'run' | 'code' | 'work' | 'explained'>>(VERDICTS_MAX);
+  readonly #verdicts = new LruCache<Pick<Slot, 'run' | 'build' | 'work' | 'explained'>>(VERDICTS_MAX);
   readonly #rules: ScheduleRules;
   readonly #rowsById = new Map<string, Row>();
   readonly #slots = new Map<PlannedRun, Slot>();
@@ -153,15 +153,15 @@ export class ResultGrid {
     slot.explained = isKnown && slot.run?.status === run.status ? slot.explained : undefined;
     // Faults are many, and only an explanation needs them.
     slot.run = wantsExplanation({ run }) ? run : { ...run, losses: [], holds: [], faults: [], nodes: [] };
-    slot.code = wantsExplanation({ run }) ? build.id : build.code;
-    this.#keep(slot);
+    slot.build = { code: build.code, id: build.id };
+    this.#keep(slot, build);
   }
 
   /** Gives a slot the explanation of a build's run, unless a save has brought a newer run meanwhile. */
   noteExplained(slot: Slot, build: LabBuild, explained: FinishedRun): void {
     if (!isOf(slot, build)) return;
     slot.explained = explained;
-    this.#keep(slot);
+    this.#keep(slot, build);
   }
 
   /**
@@ -256,9 +256,9 @@ export class ResultGrid {
     this.#schedule = { ...current, rows };
   }
 
-  #keep(slot: Slot): void {
-    const { run, code, work, explained } = slot;
-    this.#verdicts.set(keyOf(slot, code), { run, code, work, explained });
+  #keep(slot: Slot, ran: LabBuild): void {
+    const { run, build, work, explained } = slot;
+    this.#verdicts.set(keyOf(slot, versionOf(slot, ran)), { run, build, work, explained });
   }
 
   #slotOf(plannedRun: PlannedRun): Slot {
@@ -301,8 +301,13 @@ export function isCurrent(slot: Slot): boolean {
   return build !== undefined && isOf(slot, build) && problem === undefined;
 }
 
-function isOf({ code }: Slot, build: LabBuild): boolean {
-  return code === build.code || code === build.id;
+function isOf(slot: Slot, build: LabBuild): boolean {
+  return slot.build !== undefined && versionOf(slot, slot.build) === versionOf(slot, build);
+}
+
+/** The name of all builds for which a slot's run holds. A comment changes no verdict, but moves the lines that a failure names. */
+function versionOf({ run }: Slot, { code, id }: Pick<LabBuild, 'code' | 'id'>): string {
+  return run !== undefined && wantsExplanation({ run }) ? id : code;
 }
 
 export function hasFailed({ run }: Slot): boolean {
@@ -336,6 +341,6 @@ function resultOf(slot: Slot, plannedRun = plannedRunOf(slot)): FinishedRun | un
   return run && isCurrent(slot) ? { plannedRun, run: explained?.run ?? run, work } : undefined;
 }
 
-function keyOf({ row, seed, variation }: Slot, code: string | undefined): string {
-  return `${code} ${row.test.name} ${seed} ${JSON.stringify(variation)}`;
+function keyOf({ row, seed, variation }: Slot, version: string): string {
+  return `${version} ${row.test.name} ${seed} ${JSON.stringify(variation)}`;
 }

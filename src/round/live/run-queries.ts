@@ -86,7 +86,7 @@ export class RunQueries {
       page: record && path,
       replay:
         hasToken(request) && run.realClock === undefined
-          ? replayLine(plannedRun, this.#tester.project.replay)
+          ? replayLine(plannedRun, this.#tester.project.context.replay)
           : undefined,
       state: caveat?.isVoid ? 'undecided' : VERDICTS[run.status],
       failure:
@@ -159,7 +159,7 @@ export class RunQueries {
       request: { ...request, seed: shrunk.seed, variation: shrunk.variation },
       shrunk: {
         text: `The smallest run has ${sizeText(shrunk.run, shrunk.seed)}. The whole run has ${sizeText(first, from.seed)}.`,
-        command: hasToken(request) ? replayLine(plannedRun, this.#tester.project.replay, 'shrink') : undefined,
+        command: hasToken(request) ? replayLine(plannedRun, this.#tester.project.context.replay, 'shrink') : undefined,
       },
     };
   }

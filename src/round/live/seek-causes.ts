@@ -1,5 +1,6 @@
 import type { Explainer } from '../../failures/root-cause/explainer.ts';
 import type { RunContext } from '../../report/document.ts';
+import { withFinds } from '../../runner/execution/search/finds.ts';
 import { explainFirst } from '../explain-results.ts';
 import { wantsExplanation } from '../explain-round.ts';
 import type { LabBuild } from './lab-build.ts';
@@ -32,7 +33,9 @@ export async function seekCauses(
   { build, explainer, context }: { build: LabBuild; explainer: Explainer; context: RunContext },
 ): Promise<void> {
   const ran = slots.flatMap((slot) => (slot.run ? { slot, result: resultOfSlot(slot, slot.run) } : []));
-  const results = ran.map(({ result }) => result);
+  // A search's find is shrunk. A run that `withFinds` leaves out keeps its square.
+  const marked = new Map(withFinds(ran.map(({ result }) => result)).map((each) => [each.plannedRun, each]));
+  const results = ran.map(({ result }) => marked.get(result.plannedRun) ?? result);
   const explained = await explainFirst(results, explainer, context)
     .catch(() => results)
     .finally(() => explainer.close());

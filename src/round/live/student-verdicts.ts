@@ -9,7 +9,6 @@ import { codeIn, codeText } from '../../report/quoted-code.ts';
 import { type VerdictLine, verdictLines } from '../../report/verdict-lines.ts';
 import { type FinishedRun, isFurtherSearch, isPending, skippedResult } from '../../runner/verdict/run-result.ts';
 import { editorLink } from './problem.ts';
-import { contextOf, type Project } from './project.ts';
 import { isCurrent, plannedRunOf, type Row, resultOfSlot, type Slot } from './result-grid.ts';
 import type { Tester } from './tester.ts';
 
@@ -45,7 +44,7 @@ export function studentVerdicts({ grid, building, project }: Tester): Map<string
     );
   // The search costs no points, so no tick waits for it.
   const isAwaited = ({ plannedRun, run }: FinishedRun) => !isPending(run) || !isFurtherSearch(plannedRun);
-  const document = documentOf(results.filter(isAwaited), project);
+  const document = makeDocument(results.filter(isAwaited), project.context);
   const causes = causesOf(document);
   // Nor is it in the tally of `labs test`. The bugs that it finds are among the causes.
   const isTallied = ({ id }: TestReport) => grid.find(id)?.test.kind !== 'search';
@@ -56,9 +55,9 @@ export function studentVerdicts({ grid, building, project }: Tester): Map<string
 
 /** The report of the last runs of some rows. Their states, their points and the costs of their errors all come from it. */
 export function lastReport(rows: readonly Row[], { project }: Tester): ReportDocument {
-  return documentOf(
+  return makeDocument(
     rows.flatMap(({ slots }) => slots.flatMap(lastResultOf)),
-    project,
+    project.context,
   );
 }
 
@@ -80,10 +79,6 @@ function lastResultOf(slot: Slot): FinishedRun[] {
   if (run !== undefined && row.lab.problem !== 'absent' && (!skipReason || isCurrent(slot)))
     return [explained ?? resultOfSlot(slot, run)];
   return isExtra ? [] : [skippedResult(plannedRunOf(slot), skipReason ?? 'pending')];
-}
-
-function documentOf(results: readonly FinishedRun[], project: Project): ReportDocument {
-  return makeDocument(results, contextOf(project));
 }
 
 function viewOf(cause: Cause, rows: readonly Row[], editor: string): CauseView {

@@ -9,7 +9,7 @@ import { TestRunner } from '../../runner/execution/test-runner.ts';
 import { nextSearchSlot, noteSearched } from './idle-search.ts';
 import { type LabBuild, labBuild } from './lab-build.ts';
 import { problemOf } from './problem.ts';
-import { contextOf, type Project } from './project.ts';
+import type { Project } from './project.ts';
 import { comesFirst, isStub, type Lab, plannedRunOf, ResultGrid, type Row, type Slot } from './result-grid.ts';
 import { firstUntraced, seekCauses, untraced } from './seek-causes.ts';
 
@@ -180,7 +180,7 @@ export class Tester extends EventEmitter {
     if (build === undefined || this.#seeksCauses) return;
     this.#seeksCauses = true;
     const explainer = this.project.explainerOf(build, this.#untilSave.signal);
-    await seekCauses(this.grid, slots, { build, explainer, context: contextOf(this.project) });
+    await seekCauses(this.grid, slots, { build, explainer, context: this.project.context });
     this.#seeksCauses = false;
     this.update();
   }

@@ -28,7 +28,6 @@ import {
 
 const options = { course: '2026', reporter: 'text', submission: packagePath('reference', 'labs') };
 const listing = makePlan('list', [], options);
-const { workspace } = listing;
 const context = runContext(listing);
 
 const linesOf = (document) => verdictLines(document.parts, causesOf(document));
@@ -190,7 +189,7 @@ checkProperty(
     };
     for (let slot = next(); slot !== undefined; slot = next())
       grid.note(slot, slot.row.lab.build, runOf({ ...slot, test: slot.row.test }));
-    const onPage = studentVerdicts({ grid, project: { config: workspace.config, replay: context.replay } });
+    const onPage = studentVerdicts({ grid, project: { context } });
     expect(onPage.get('3A')).toEqual(linesOf(makeDocument(playAll(plan, PIPE, runOf).results, context)));
   }),
   100,

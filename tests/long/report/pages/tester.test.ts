@@ -143,7 +143,10 @@ describe('the page and the terminal', () => {
     const tokens = () => readLastRun(tester.project.folder)?.causes.map(({ token }) => token);
     const ofTerminal = tokens();
 
-    const [cause] = (await settled(tester)).status.causes;
+    const { causes } = (await settled(tester)).status;
+    const [cause] = causes;
+    const titles = causes.map(({ place, sentence }) => `${place} ${sentence}`);
+    expect([...new Set(titles)]).toEqual(titles);
     expect(tokens()).toEqual(ofTerminal);
     const [, place] = /^ *[\w/-]*?([\w-]+\.ts:\d+)[:,]/m.exec(stdout) ?? [];
     expect(cause.lines[0]?.place, stdout).toBe(place ?? 'a line');
@@ -155,6 +158,18 @@ describe('the page and the terminal', () => {
     const [{ file, lines, event }] = quoted.subjects;
     expect([failure.message, `${basename(file)}:${lines[0]}`]).toEqual([cause.sentence, place]);
     expect(event).toBeGreaterThan(0);
+  });
+
+  test('shrink the same find of the search', async ({ onTestFinished }) => {
+    const submission = buggyReference(votesTwice);
+    await labs(['test', '2A/search', '--course', '2022', '--seeds', '1'], { cwd: submission });
+    const tester = new Tester(openProject(['2A/search'], { ...OPTIONS, seeds: '1', submission }));
+    onTestFinished(() => tester.close());
+    const firstToken = () => readLastRun(tester.project.folder)?.causes[0]?.token;
+    const ofTerminal = firstToken();
+    const [cause] = (await settled(tester)).status.causes;
+    expect(firstToken()).toBe(ofTerminal);
+    expect(cause.plannedRun.variation?.omittedFaults).toBeDefined();
   });
 
   test('take no points for a seed that was added on the page', async ({ onTestFinished }) => {
