@@ -15,7 +15,7 @@ const INDENT = 4;
 const SUMMARY = /^(PASS|FAIL|testing: warning: no tests to run)$/;
 
 /** Only a line of package testing has a meaning. */
-type Line = Pick<Print, 'text' | 'isFramework'>;
+type Line = Pick<Print, 'text' | 'isFramework' | 'outputType'>;
 
 function printed(text: string): Line {
   return { text, isFramework: false };
@@ -75,14 +75,14 @@ export class Transcript {
   }
 
   /** @returns the text to print for more output. */
-  add({ text: output, isFramework }: Line): string {
+  add({ text: output, isFramework, outputType }: Line): string {
     let text = isFramework === this.#unended.isFramework ? '' : this.#endLine();
     const lines = (this.#unended.text + output).split('\n');
     this.#unended = { text: lines.pop() ?? '', isFramework };
     // The result of an example quotes its output.
     const ownLines = isFramework ? (this.#name.startsWith('Example') ? 1 : lines.length) : 0;
     for (const [index, each] of lines.entries()) {
-      const line = { text: each, isFramework: index < ownLines };
+      const line = { text: each, isFramework: index < ownLines, ...(outputType && { outputType }) };
       const isResult = line.isFramework && RESULT.exec(each)?.[1] === '';
       // `TestMain` may run the tests twice.
       if (isResult) for (const earlier of this.#held.splice(0)) text += this.#convert(earlier);
@@ -130,7 +130,7 @@ export class Transcript {
     return this.#results.splice(depth).reverse().join('');
   }
 
-  #convert({ text, isFramework }: Line): string {
+  #convert({ text, isFramework, outputType }: Line): string {
     const own = isFramework ? text.replace(LOG, (file) => this.#realPath(file) ?? file) : '';
     const line = own || text;
     if (SUMMARY.test(own)) return '';
@@ -142,7 +142,8 @@ export class Transcript {
     if (this.#style === 'json') {
       const event = (action: string, fields = {}) =>
         jsonLine(this.#importPath, action.toLowerCase(), { ...(this.#test !== '' && { Test: this.#test }), ...fields });
-      const output = event('output', { Output: `${line.slice(indent.length)}\n` });
+      const OutputType = (turn ?? result ?? attribute) === undefined ? outputType : 'frame';
+      const output = event('output', { Output: `${line.slice(indent.length)}\n`, OutputType });
       if (attribute !== undefined) return event('attr', { Key, Value }) + output;
       if (step === 'NAME') return '';
       if (turn !== undefined) return step === 'PAUSE' ? output + event(step) : event(step) + output;

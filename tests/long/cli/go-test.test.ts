@@ -113,6 +113,34 @@ describe.skipIf(!hasGo())('labs go test', () => {
     expect(ofTest(stdout, 'TestSameFail').at(-1)).toBe('fail ');
   });
 
+  test.each(MACHINES)('-json gives each line the OutputType that Go gives it (%s)', async (machine) => {
+    const source = `package a
+import ("fmt"; "testing")
+func TestPass(t *testing.T) { t.Attr("key", "value"); t.Log("same"); fmt.Println("PASS") }
+func TestLogAndFail(t *testing.T) { t.Log("no error"); t.FailNow() }
+func TestErrors(t *testing.T) {
+	t.Log("same"); t.Error("same"); t.Log("same")
+	t.Errorf("été\\n\\n  %d\\n", 3); t.Error()
+	fmt.Fprint(t.Output(), "unended"); t.Error("after it")
+	t.Run("parallel", func(t *testing.T) { t.Parallel(); t.Fatal("a\\nb") })
+	t.Run("skipped", func(t *testing.T) { t.Skip("later") })
+	t.Error("in the parent")
+}`;
+    const cwd = folderWith({ 'go.mod': 'module a\n\ngo 1.27\n', 'a_test.go': source });
+    const outputOf = (json: string) =>
+      json
+        .split('\n')
+        .flatMap((line) => (line === '' ? [] : [JSON.parse(line)]))
+        .filter(({ Output }) => Output !== undefined && !Output.startsWith('labs: '))
+        .map(({ Output, OutputType = 'none' }) => `${OutputType} ${withoutTimes(Output)}`)
+        // Go prints the result of a subtest as soon as it has one.
+        .sort();
+    const real = spawnSync('go', ['test', '-vet=off', '-json'], { cwd, env: findToolchain().environment });
+    const { stdout } = await labs(['go', 'test', '-jobs=1', '-vet=off', '-json', `-machine=${machine}`], { cwd });
+    expect(outputOf(stdout)).toEqual(outputOf(`${real.stdout}`));
+    expect(outputOf(stdout)).toContain('error-continue         b\n');
+  });
+
   test('a failure of TestMain is the package’s, whether it comes before the tests or after them', async () => {
     const source = `package a
 import ("flag"; "os"; "testing")

@@ -76,9 +76,7 @@ export async function runBinary(run: BinaryRun, host: BinaryHost): Promise<void>
   });
   const print = (text: string, isFramework = false) => {
     if (isReading(text)) return recorder?.onPrint(text);
-    const piece = { ...machine.moment, text, isFramework };
-    reports.onPrint(piece);
-    output.add(piece);
+    output.add(reports.onPrint({ ...machine.moment, text, isFramework }));
     if (!isFramework) recorder?.onPrint(text);
   };
   const report: Command['report'] = (words) => {

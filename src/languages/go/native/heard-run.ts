@@ -205,7 +205,7 @@ export class HeardRun {
     if (kind === 'output') this.#print(text, true);
     else if (kind === 'ends soon') this.endsSoon = true;
     else if (kind === 'end') this.stopped ??= ENDS.find((end) => end === text);
-    else if (kind === 'log') {
+    else if (kind === 'log' || kind === 'error') {
       const [file = '', line = '', ...message] = text.split('\n');
       tell(kind, message.join('\n'), this.#withUsualPaths(file), line);
     } else if (kind === 'fail') this.#wantsStack ||= tell(kind, text);
@@ -224,9 +224,7 @@ export class HeardRun {
   }
 
   #print(text: string, isFramework: boolean): void {
-    const print = { ...this.#moment, text, isFramework };
-    this.#reports.onPrint(print);
-    this.output.add(print);
+    this.output.add(this.#reports.onPrint({ ...this.#moment, text, isFramework }));
   }
 
   #examine(sender: Sender, goroutines: string): void {

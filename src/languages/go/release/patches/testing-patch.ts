@@ -25,7 +25,7 @@ export function testing(library: GoLibrary, machine: MachineName, tellsSubtests 
   for (const file of [...PRINTING, runner].map((name) => `testing/${name}.go`))
     for (const [pattern, replacement] of PRINTS)
       if (library.read(file).search(pattern) >= 0) library.replace(file, pattern, 'print', replacement);
-  library.prepend(TESTING, 'common.log', '$this.labsLog($1)');
+  library.prepend(TESTING, 'common.log', ({ parameters: [, isError = 'false'] }) => `$this.labsLog($1, ${isError})`);
   library.prepend(TESTING, 'common.Fail', '$this.labsFail()');
   library.prepend(TESTING, 'common.SkipNow', 'labsSkip()');
   library.prepend(TESTING, 'T.report', '$this.labsResult()');
@@ -82,11 +82,12 @@ func labsStart() bool {
 	return true
 }
 
-func (c *common) labsLog(text string) {
+func (c *common) labsLog(text string, isError bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	frame := c.frameSkip(3)
-	labsReport("log", text, frame.File, frame.Line)
+	// A variable for the kind would be allocated, and other memory would give a seed another run.
+	if isError { labsReport("error", text, frame.File, frame.Line) } else { labsReport("log", text, frame.File, frame.Line) }
 }
 
 func (c *common) labsFail() {

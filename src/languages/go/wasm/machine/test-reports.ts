@@ -14,6 +14,8 @@ export interface Print extends Moment {
   text: string;
   /** Package testing has written it, and not the code that it runs. */
   isFramework: boolean;
+  /** Present for the first line that `t.Error` or `t.Fatal` writes, and for a further one. The names are those of `go test -json`. */
+  outputType?: 'error' | 'error-continue';
 }
 
 /** Words with which a program fails. The stack has the frames of the module, and begins with the place of the words. */
@@ -57,6 +59,8 @@ export class TestReports {
   #printed = { event: -1, text: '' };
   #logged = { event: -1, text: '', place: '' };
   #lastWords = '';
+  /** The lines of the latest error, and the number of those that have been written. */
+  #error = { lines: [] as string[], written: 0 };
   /** The line with which package testing announces the subtest that has to run, until it has come. */
   #awaited: string | undefined;
 
@@ -65,12 +69,16 @@ export class TestReports {
     this.#awaited = subtest && `=== RUN   ${subtest}\n`;
   }
 
-  onPrint({ text, event, process, isFramework }: Print): void {
+  /** @returns the same piece, with its `outputType`. */
+  onPrint(print: Print): Print {
+    const { text, event, process, isFramework } = print;
     if (isFramework && text === this.#awaited) this.#awaited = undefined;
-    if (isFramework || process !== undefined) return;
+    if (isFramework) return this.#withType(print);
+    if (process !== undefined) return print;
     const earlier = this.#printed.event === event ? this.#printed.text : '';
     this.#printed = { event, text: (earlier + text).slice(-MESSAGE_CHARS_MAX) };
     this.#logged.event = -1;
+    return print;
   }
 
   /** @returns true to ask for the stack of a failure. */
@@ -87,7 +95,9 @@ export class TestReports {
     if (kind === 'stack' && RACE_CHECK.test(text)) report.failsForRace = true;
     // Package testing fails a test that panics, before the runtime has its say.
     if (kind === 'stack' && logged === undefined && /^panic\(/m.test(text)) delete report.failure;
-    if (kind === 'log') this.#logged = { event: moment.event, text: shortened(text), place: `(${file}:${line})` };
+    if (kind === 'error') this.#error = { lines: text.replace(/\n$/, '').split('\n'), written: 0 };
+    if (kind === 'log' || kind === 'error')
+      this.#logged = { event: moment.event, text: shortened(text), place: `(${file}:${line})` };
     if (kind === 'pass' && isOwn && this.#awaited === undefined) report.result ??= kind;
     if (kind === 'skip' && isOwn && report.result !== 'fail') report.result = kind;
     if (kind === 'skipping')
@@ -108,6 +118,15 @@ export class TestReports {
       report.panic ??= { ...moment, message: words, stack: stack.replace(OF_TESTING, '').trimEnd(), ...blame };
     }
     return false;
+  }
+
+  /** Package testing writes each line of an entry as a piece. Other pieces may come between, such as the name of the test. */
+  #withType(print: Print): Print {
+    const { lines, written } = this.#error;
+    const end = `${written === 0 ? ': ' : '    '}${lines[written]}\n`;
+    if (written === lines.length || !print.text.endsWith(end)) return print;
+    this.#error.written++;
+    return { ...print, outputType: written === 0 ? 'error' : 'error-continue' };
   }
 
   /** Testers also print a message, perhaps with indented details, and then call `FailNow` or exit. */

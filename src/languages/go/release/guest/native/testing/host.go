@@ -24,7 +24,7 @@ func labsReport(kind string, words ...interface{}) labsAnswer {
 		return ""
 	}
 	text := fmt.Sprint(words...)
-	if kind == "log" {
+	if kind == "log" || kind == "error" {
 		text = fmt.Sprint(words[1], "\n", words[2], "\n", words[0])
 	}
 	runtime.LabsReport(kind, text)
