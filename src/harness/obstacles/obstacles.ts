@@ -140,8 +140,10 @@ function onLinks(world: World): Obstacle[] {
     const senders = new Set(list.map(([from]) => from));
     const receivers = new Set(list.map(([, to]) => to));
     const isMutual = senders.size === receivers.size && [...senders].every((node) => receivers.has(node));
-    if (isMutual) return `messages between ${namesOf([...senders])}`;
-    return `messages from ${namesOf([...senders])} to ${namesOf([...receivers])}`;
+    const named = pairs.filter(([from, to]) => senders.has(from) && receivers.has(to));
+    const messages = named.length === list.length ? 'messages' : 'messages on some links';
+    if (isMutual) return `${messages} between ${namesOf([...senders])}`;
+    return `${messages} from ${namesOf([...senders])} to ${namesOf([...receivers])}`;
   };
   const links = poor.map(([from, to]) => world.network.link(from.id, to.id));
   const harms = [

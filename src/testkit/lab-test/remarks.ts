@@ -136,7 +136,7 @@ const REMARKS = {
   // Rulings. `failure` is the message of a repeat.
   'waived-in-vain': () => ({ text: 'your course has waived this rule, but the test could not go on' }),
   'without-unusual-faults': ({ faults }: { faults: string }) => ({
-    text: `this run leaves out faults that your course does not demand; with them, ${faults}`,
+    text: `this run repeats the seed without the faults that your course does not demand; in the first run, ${faults}`,
   }),
   'goes-on-after-faults': () => ({ text: 'the code went on once labs had ended the faults' }),
   'fails-after-faults': ({ faults, failure }: { faults: string; failure: string }) => ({

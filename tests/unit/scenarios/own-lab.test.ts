@@ -264,6 +264,11 @@ test('a failure names only the changes of links that the test has made', async (
   expect(worded(failure).faults).toBe('messages between acceptor 0, acceptor 1, acceptor 2 are delayed');
 });
 
+test('a failure does not say that a partition cuts the links within a side', async () => {
+  const { failure } = await play({ body: 'cluster.partition([cluster.nodes.acceptor[0]]); assert.fail();' });
+  expect(worded(failure).faults).toBe('messages on some links between acceptor 0, acceptor 1, acceptor 2 are lost');
+});
+
 test('a wrong onlyAppends is the lab’s mistake, also with correct code', async () => {
   const { status, failure } = await play({
     name: 'random-faults',
