@@ -62,6 +62,8 @@ const TABLE_ROWS_MAX = 12;
 
 /** If the mistake is known, the lines around it come before the history of its values. */
 const LATER = 5;
+/** A further guess comes after the lines next to the first excerpt's subjects. */
+const GUESS_DELAY = 1;
 /** The main line of every excerpt has about this order at most, so that a pipe gets all of them. */
 export const LAST_START = 8;
 
@@ -77,7 +79,8 @@ export function excerptParagraphs(
     const earlier = excerpts.slice(0, at);
     // An excerpt without a sentence goes on with the same step.
     const isLater = setting.isMistakeKnown && at > 0 && excerpt.lead !== undefined && !excerpt.isOtherSide;
-    const start = Math.min((isCompact ? 1.4 : 2) * at + (isLater ? LATER : 0), LAST_START + at / 100);
+    const delay = isLater ? LATER : at > 0 && excerpt.certainty === 'guess' && !isCompact ? GUESS_DELAY : 0;
+    const start = Math.min((isCompact ? 1.4 : 2) * at + delay, LAST_START + at / 100);
     const context = earlier.some((each) => each.context === excerpt.context) ? undefined : excerpt.context;
     const paragraphs = paragraphsOf(
       { ...excerpt, context, lines: newLines(excerpt, earlier) },
@@ -103,8 +106,10 @@ function evidenceIn(paragraphs: readonly CodeParagraph[], nearOrder: number, wit
   const isEvidence = ({ role, order = 0, hasRun }: CodeParagraph) =>
     role !== 'around' || order <= nearOrder || (withRunLines && hasRun);
   const evidence = new Set<Paragraph>(paragraphs.filter(isEvidence));
-  for (const { under, together = [] } of evidence)
-    for (const each of [under, ...together]) if (each) evidence.add(each);
+  // The mark of an omission would take the row of a single line.
+  for (const { under, together = [], standsFor } of evidence)
+    for (const each of [under, ...together, ...(standsFor?.length === 1 ? standsFor : [])])
+      if (each) evidence.add(each);
   return evidence;
 }
 
@@ -239,7 +244,9 @@ function paragraphsOf(
     const distance = (way.length + braces / 2) * (at < nearest ? ORDER.above : ORDER.below);
     const ofSubject = rows[nearest]?.own === mainRow ? 0 : ORDER.subject;
     const isAround = !ofSubjects.includes(line);
-    const order = ofSubject + (isAround ? ORDER.around + distance : 0);
+    // A closing brace is no reason to begin an excerpt there.
+    const isBare = at < (subjects[0] ?? 0) && line.text.trim() === '}';
+    const order = ofSubject + (isAround ? ORDER.around + distance + (isBare ? ORDER.above : 0) : 0);
     own.order = start + order;
     if (isAround) Object.assign(own, { role: 'around', hasRun: line.hasRun === true || line.note !== undefined });
     if (own !== mainRow)
