@@ -13,7 +13,7 @@ import { executionOf, type Passage, subjectOf } from './passage.ts';
 const GUARDS_MAX = 2;
 /** A second condition that is further above mostly tells the kinds of entries apart. */
 const NEAR_LINES = 20;
-/** A function with no more statements, and no condition, only does what its caller has decided. */
+/** A function with no more statements, and no condition but a fatal one, only does what its caller has decided. */
 const HELPER_STMTS_MAX = 5;
 
 export function serviceLinesIn(trace: Trace, step: RecordedStep | undefined): Execution[] {
@@ -59,7 +59,9 @@ export function guardsOf(trace: Trace, execution: Execution): Execution[] {
 export function withGuards(trace: Trace, execution: Execution | undefined, lead: string): Passage[] {
   if (execution === undefined) return [];
   const { stmts } = execution.stmt.func;
-  const isHelper = stmts.length <= HELPER_STMTS_MAX && stmts.every(({ condition }) => condition === undefined);
+  const decides = ({ condition, children }: Stmt) =>
+    condition !== undefined && !children.some((each) => trace.program.does(each, 'exit'));
+  const isHelper = stmts.length <= HELPER_STMTS_MAX && !stmts.some(decides);
   const caller = trace.callerOf(execution)?.execution;
   const passageOf = (own: Execution): Passage => {
     // A condition on the statement's own line has the values that matter.

@@ -42,7 +42,9 @@ export function ofReply(trace: Trace, answer: Answer, lead?: string): Passage[] 
   const arrival = serviceLinesIn(trace, trace.run.step(answer.arrived));
   const start =
     answer.arrived === answer.replied ? undefined : arrival.find(({ stmt }) => trace.program.does(stmt, 'propose'));
-  const callers = new Set([arrival[0], ...framesOf(trace, start)].map((each) => each?.stmt.func));
+  // Go may run a helper in the handler's first line before it records that line.
+  const handler = arrival.find(({ stmt }) => stmt.func.name === answer.name) ?? arrival[0];
+  const callers = new Set([handler, ...framesOf(trace, start)].map((each) => each?.stmt.func));
   const isOwn = (func: Func | undefined): boolean =>
     func !== undefined && (callers.has(func) || isOwn(func.outer?.func));
   const lasts = uniqueBy(
