@@ -6,6 +6,7 @@ import { type Call, callsOf, endedCalls, parsed } from './queries.ts';
 
 /** A dozen groups with their servers fit in. */
 const KEPT_CHARS = 2_000;
+const SHARED_CHARS_MAX = 60;
 
 /** A configuration. Its lists are the submission's, so they are texts, which may be cut. */
 export interface SeenConfig {
@@ -61,6 +62,13 @@ export function showConfig({ num, gids, shards, groups, leastNum, mostNum, membe
     shards === undefined ? '' : ` and the shards at [${shards}]`,
     member === undefined ? '' : ` in which group ${member.gid} has ${member.hasShards ? '' : 'no '}shards`,
   ].join('');
+}
+
+/** Shows configurations that are compared. A long list of servers that all of them share would hide their difference. */
+export function showBeside(config: Demand, others: readonly Demand[]): string {
+  const { groups = '', ...outline } = config;
+  const isShared = groups.length > SHARED_CHARS_MAX && others.every((other) => other.groups === groups);
+  return showConfig(isShared ? outline : config);
 }
 
 export function showChange(change: SeenChange): string {

@@ -12,6 +12,7 @@ import {
   keyOf,
   type SeenChange,
   type SeenConfig,
+  showBeside,
   showChange,
   showConfig,
   wholeOf,
@@ -87,8 +88,8 @@ export const CONFIGURATIONS = {
           : `configuration ${config.num} has the wrong ${hasGroups ? 'assignment of shards' : 'groups'}`;
       return {
         message: `${fault}${after ? ` after ${showChange(after)}` : ''}${down ? ` while ${down} is down` : ''}`,
-        expected: demands.map(showConfig).join(', or '),
-        actual: showConfig(config),
+        expected: demands.map((demand) => showBeside(demand, [config])).join(', or '),
+        actual: showBeside(config, demands),
         hint: after?.op === 'initController' ? UNFINISHED_CHANGE : undefined,
       };
     },
@@ -119,8 +120,8 @@ export const CONFIGURATIONS = {
   'two-configs': configKind<Record<'first' | 'second', { config: SeenConfig; to: NodeName; atMs: number }>>({
     words: ({ first, second }) => ({
       message: `there are two different configurations with number ${first.config.num}`,
-      expected: `${showConfig(first.config)}, which ${first.to} was told at ${first.atMs.toFixed(1)} ms`,
-      actual: `${showConfig(second.config)}, which ${second.to} was told`,
+      expected: `${showBeside(first.config, [second.config])}, which ${first.to} was told at ${first.atMs.toFixed(1)} ms`,
+      actual: `${showBeside(second.config, [first.config])}, which ${second.to} was told`,
     }),
     holdsIn: ({ first, second }, run) => {
       const [ones = [], others = []] = [first, second].map(({ config, to, atMs }) =>
