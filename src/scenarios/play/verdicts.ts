@@ -38,7 +38,7 @@ export function failedAssertion({ variation, isFaultFree }: World, words: Words)
 
 /** An assertion about a rule has failed. That a condition is not true says nothing beyond the assertion's words and line. */
 export function brokenBy(rule: Rule, words: Words, evidence: readonly Evidence[]): PropertyViolated {
-  const isCondition = words.expected === 'true' && words.actual === 'false';
+  const isCondition = words.expected === 'true' && ['false', 'undefined', 'null'].includes(words.actual ?? '');
   const values = isCondition && { expected: '', actual: '' };
   return new PropertyViolated(rule, { ...words, ...values, kind: 'assertion', cause: 'assertion', evidence });
 }
