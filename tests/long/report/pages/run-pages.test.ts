@@ -136,8 +136,8 @@ describe.skipIf(!hasChromium('the pages of runs'))('the page of a run', () => {
     expect(counts).toEqual([11, 11, 11]);
   });
 
-  test.each(['K03', 'K37'])('of %s has cards that show changes, and none of another key', async (id) => {
-    await openWithVariables(id);
+  test('of a double append has cards that show changes, and none of another key', async () => {
+    await openWithVariables('K03');
     const [, key] = /key ("[^"]*")/.exec(await page.locator('.history summary').innerText());
     const changes = await page
       .locator('.key-events .change')

@@ -1,12 +1,12 @@
 import type { KeyEvent } from '../../../../failures/obligations/key-event.ts';
 import type { CodeOfRun } from '../../../../failures/own-code/code-of-run.ts';
-import { nameIn } from '../../../../failures/own-code/variable.ts';
 import { field, nameOf } from '../../../../failures/record/describe-step.ts';
 import { type LogEntry, stateAt } from '../../../../failures/record/saved-state.ts';
 import { isOfRaft } from '../../../../failures/source/is-of-raft.ts';
 import { showPath, showValue } from '../../../../harness/nodes/variables/value.ts';
 import type { RecordedStep } from '../../../../testkit/lab-test/observed-run/run-record.ts';
 import { BeforeAndAfter } from './before-and-after.tsx';
+import { changesOfKey } from './changes-of-key.ts';
 import { termClass } from './format.ts';
 import type { PageState } from './page-state.ts';
 import { fieldsAround } from './server-state.ts';
@@ -35,10 +35,7 @@ function ServiceFigure({
   const all = (step.told === 'boot' ? [] : code.variables.differencesIn(step))
     .filter(({ path, site, after }) => path[0] !== '.rf' && !isOfRaft(code.statementAt(site)) && after !== undefined)
     .sort((a, b) => b.path.length - a.path.length);
-  // The other entries that a step applies are about other keys and other clients.
-  const isOfSeveral = failedKey !== undefined && (step.applies?.length ?? 0) > 1;
-  const ofKey = all.filter(({ path }) => path.some((segment) => nameIn(segment) === failedKey));
-  const own = isOfSeveral || ofKey.length > 0 ? ofKey : all;
+  const own = changesOfKey(all, failedKey, step.applies?.length ?? 0);
   return (
     <span class="figure">
       {own.slice(0, CHANGES_MAX).map(({ path, before = 'none', after = '' }) => (
