@@ -9,11 +9,12 @@ type Workers = { readonly pid?: number | undefined } | undefined;
 export class CpuAllowance {
   readonly #spent = new AbortController();
   readonly #clock: () => number;
-  #leftMs: number;
+  #limitMs: number;
+  #usedMs = 0;
 
   /** @param clock tells the CPU time that has been used so far, in ms. */
   constructor(ms: number, clock: () => number) {
-    this.#leftMs = ms;
+    this.#limitMs = ms;
     this.#clock = clock;
   }
 
@@ -23,7 +24,13 @@ export class CpuAllowance {
   }
 
   lacks(ms: number): boolean {
-    return ms > this.#leftMs;
+    return this.#usedMs + ms > this.#limitMs;
+  }
+
+  /** Lowers the limit, which includes the time that is used already. */
+  limitTo(ms: number): void {
+    this.#limitMs = ms;
+    if (this.lacks(0)) this.giveUp();
   }
 
   giveUp(): void {
@@ -34,9 +41,9 @@ export class CpuAllowance {
     let lastMs = this.#clock();
     const timer = setInterval(() => {
       const nowMs = this.#clock();
-      if (!isBuilding()) this.#leftMs -= Math.max(0, nowMs - lastMs);
+      if (!isBuilding()) this.#usedMs += Math.max(0, nowMs - lastMs);
       lastMs = nowMs;
-      if (this.#leftMs < 0) this.giveUp();
+      if (this.lacks(0)) this.giveUp();
     }, TICK_MS);
     return task().finally(() => clearInterval(timer));
   }

@@ -2,7 +2,7 @@ import { uniqueBy } from '../base/group-by.ts';
 import { shownLine } from '../base/shown-text.ts';
 import { SourceFiles } from '../failures/own-code/source-files.ts';
 import { addHarm } from '../failures/race-harm.ts';
-import { addCauses } from '../failures/root-cause/add-causes.ts';
+import { addCauses, costOf } from '../failures/root-cause/add-causes.ts';
 import type { Explainer } from '../failures/root-cause/explainer.ts';
 import { rootCauseOf } from '../failures/root-cause/root-cause-of.ts';
 import { isShrinkableShortRun, shrinkFind } from '../failures/shrink/shrink-find.ts';
@@ -48,11 +48,13 @@ export async function explainAll(
  * searched for its decisive hold. It is chosen from the finished report, so the order in which runs have ended does not matter.
  *
  * @param ran results that are neither shrunk nor blamed.
+ * @param urgent is explained before all others, because the time may not suffice for more.
  */
 export async function explainFirst(
   ran: readonly FinishedRun[],
   explainer: Explainer,
   context: RunContext,
+  urgent?: { result: FinishedRun; onExplained(): void },
 ): Promise<FinishedRun[]> {
   const results = [...ran];
   const inFull = new Set<FinishedRun>();
@@ -63,7 +65,11 @@ export async function explainFirst(
   };
   // An only failure will lead the report, so its larger run needs no explanation.
   const [only, other] = results.filter(({ run }) => run.failure !== null);
-  if (only !== undefined && other === undefined && isShrinkableShortRun(only)) await refine(only);
+  if (urgent !== undefined) {
+    await refine(urgent.result);
+    await addCauses([...inFull], explainer, { onError, inFull });
+    urgent.onExplained();
+  } else if (only !== undefined && other === undefined && isShrinkableShortRun(only)) await refine(only);
   for (;;) {
     const explained = await addCauses(results, explainer, { onError, inFull });
     const [first] = causesOf(makeDocument(explained, context));
@@ -88,8 +94,17 @@ export function withOwnPlace(result: FinishedRun, folder: string, { texts }: Sna
 }
 
 /** The result of the run that a cause shows. A search may have the token once more, among its skipped runs. */
-export function resultOf({ run: shown }: Cause, results: readonly FinishedRun[]): FinishedRun | undefined {
+export function resultOf({ run: shown }: Pick<Cause, 'run'>, results: readonly FinishedRun[]): FinishedRun | undefined {
   return results.find(({ plannedRun, run }) => run.status === shown.status && tokenOf(plannedRun) === joinToken(shown));
+}
+
+/** Of the runs with the error that a report would begin with, the one that needs the shortest record. */
+export function shortestOfFirstError(results: readonly FinishedRun[], context: RunContext): FinishedRun | undefined {
+  const [first] = causesOf(makeDocument(results, context));
+  const runs = first?.severity === 'error' ? [first.run, ...first.outcomes.map(({ shown }) => shown)] : [];
+  const failed = runs.flatMap((run) => (run.failure && resultOf({ run }, results)) ?? []);
+  const cost = (result: FinishedRun) => costOf({ ...result, failure: result.run.failure });
+  return failed.sort((a, b) => cost(a) - cost(b))[0];
 }
 
 async function shrunk(result: FinishedRun, { runner }: Explainer): Promise<FinishedRun> {

@@ -93,7 +93,8 @@ export async function addCauses(
   });
 }
 
-function costOf(failed: Failed): number {
+/** The events that an explanation has to record, each weighed by its cost. */
+export function costOf(failed: RunToExplain): number {
   return (lastEventFor(failed) ?? failed.run.events) / (failed.plannedRun.test.original ? MACHINE_EVENTS_PER_STEP : 1);
 }
 

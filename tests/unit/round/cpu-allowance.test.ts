@@ -30,3 +30,19 @@ test('runs that go on beside a task take their share of the CPU time', () => {
   );
   expect([clock(), clock(), clock()]).toEqual([0, 200, 800]);
 });
+
+test.each([
+  [1_000, false],
+  [500, true],
+])('a limit of %i ms after 600 ms of work ends the allowance: %s', async (limitMs, isSpent) => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  let cpuMs = 0;
+  const allowance = new CpuAllowance(3_000, () => cpuMs);
+  await allowance.spendOn(async () => {
+    cpuMs += 600;
+    vi.advanceTimersByTime(1_000);
+  });
+  allowance.limitTo(limitMs);
+  expect([allowance.signal.aborted, allowance.lacks(500)]).toEqual([isSpent, true]);
+});
