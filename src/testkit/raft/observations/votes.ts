@@ -34,11 +34,22 @@ type Vote = { candidateId: number; event: number };
 export const VOTES = {
   /** Its own vote is one of them. `isExact` is false if a reply that counts may have been no vote. */
   'too-few-votes': kind<{ node: NodeName; term: number; size: number; voters: NodeName[]; isExact: boolean }>({
-    words: ({ node, term, size, voters, isExact }) => ({
-      message: `${node} became leader of term ${term} with ${isExact ? '' : 'at most '}${voters.length + 1} of ${size} votes`,
-      expected: `votes from a majority of the servers, all cast in term ${term}`,
-      actual: `only ${[...voters, `${node} itself`].join(' and ')} ${isExact ? 'voted' : 'can have voted'} for ${node} in that term`,
-    }),
+    words: ({ node, term, size, voters, isExact }) => {
+      const expected = `votes from a majority of the servers, all cast in term ${term}`;
+      const leads = `${node} became leader of term ${term}`;
+      // A server that only stays leader has not even voted for itself.
+      if (voters.length === 0)
+        return {
+          message: `${leads} without being elected`,
+          expected,
+          actual: 'no other server voted for it in that term',
+        };
+      return {
+        message: `${leads} with ${isExact ? '' : 'at most '}${voters.length + 1} of ${size} votes`,
+        expected,
+        actual: `only ${[...voters, `${node} itself`].join(' and ')} ${isExact ? 'voted' : 'can have voted'} for ${node} in that term`,
+      };
+    },
     holdsIn: ({ node, term, size, voters, isExact }, run) => {
       const ids = idsOf(run, node);
       const votes = run.record.messages.filter((each) => ids.includes(each.from) && isPlainVote(run, each, term));

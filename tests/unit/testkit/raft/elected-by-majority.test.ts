@@ -53,9 +53,9 @@ test('a server that has not asked in a term does not lead in it', () => {
   grant(events, ask(events, 0, 1, [1, 2]));
   expect(verdict(() => events.role(0, 2, true))).toMatchInlineSnapshot(`
     {
-      "actual": "only server 0 itself voted for server 0 in that term",
+      "actual": "no other server voted for it in that term",
       "expected": "votes from a majority of the servers, all cast in term 2",
-      "message": "server 0 became leader of term 2 with 1 of 5 votes",
+      "message": "server 0 became leader of term 2 without being elected",
       "property": "leader needs a majority",
     }
   `);

@@ -247,7 +247,7 @@ test('a refusal does not count towards a majority', () => {
       group.answer(group.campaign(1, 2)[2], 2, false);
       group.win(1, 2);
     }),
-  ).toBe('server 1 became leader of term 2 with at most 1 of 3 votes');
+  ).toBe('server 1 became leader of term 2 without being elected');
 });
 
 test('a term that a server has told others must survive its crash', () => {
