@@ -1,28 +1,33 @@
 import { mistake, seen } from '../../../failures/obligations/key-event.ts';
 import { firstOf, type Obligation } from '../../../failures/obligations/obligation.ts';
-import { field } from '../../../failures/record/describe-step.ts';
 import { idsIn, showIds, showIdsIn } from '../../../failures/record/request-ids.ts';
 import { type Attempts, attemptsOf, type Request } from '../../../failures/record/requests.ts';
+import { valuesIn } from '../../../failures/store/entries.ts';
 import { READ, type Trail } from '../../../failures/trail/trail.ts';
 import { exactlyOnce } from '../../contract/services.ts';
 import type { Action } from '../../lab-test/actions/action.ts';
 import type { RecordedRun } from '../../lab-test/observed-run/recorded-run.ts';
+import type { TextId } from '../../lab-test/observed-run/run-record.ts';
 
 /** A clerk repeats a write with the numbers by which servers tell it from the clerk’s next one. */
 export const retryKeepsNumber: Obligation<Trail> = ({ run, question, key, answer }) => {
   if (question.property !== exactlyOnce.name) return undefined;
-  const result = String(field(run.value(answer?.value), 'value'));
-  const isTwice = ({ written }: Request) => key === undefined || result.split(String(written)).length > 2;
+  const result = answer?.value === undefined ? [] : valuesIn(run, answer.value);
+  const isTwice = (text: string) =>
+    key === undefined || (text !== '' && result.some((value) => value.split(text).length > 2));
   const operations = writesOf(run);
-  return firstOf(operations, ({ node, call, method, requests }) => {
+  return firstOf(operations, ({ node, call, method, args, requests }) => {
     const own = requests.filter((each) => !each.isCopy && each.key === key && !READ.test(each.name));
     const [first, ...later] = own.filter(({ arrived }) => arrived !== undefined);
-    const other = operations.findLast((each) => each.node === node && each.call !== call)?.requests;
-    if (first === undefined || !isTwice(first)) return undefined;
+    const other = operations.findLast((each) => each.node === node && each.call !== call);
+    if (first === undefined || !isTwice(textIn(run, args))) return undefined;
     const ids = idsIn(run.value(first.args));
     const unlike = (request: Request | undefined) =>
       idsIn(run.value(request?.args)).filter((id) => !ids.some((each) => showIds([each]) === showIds([id])));
-    const numbers = unlike(other?.findLast(({ name }) => !READ.test(name))).map(({ name }) => name);
+    // Two operations also differ in their texts, and in the words for their kinds.
+    const numbers = unlike(other?.requests.findLast(({ name }) => !READ.test(name)))
+      .filter(({ value }) => /\d/.test(value) && value !== textIn(run, other?.args))
+      .map(({ name }) => name);
     const isRenumbered = (retry: Request) => {
       const changed = unlike(retry).map(({ name }) => name);
       return changed.length > 0 && numbers.every((name) => changed.includes(name));
@@ -42,6 +47,10 @@ export const retryKeepsNumber: Obligation<Trail> = ({ run, question, key, answer
     ];
   });
 };
+
+function textIn(run: RecordedRun, args: TextId | undefined): string {
+  return String([run.value(args)].flat()[1]);
+}
 
 function writesOf(run: RecordedRun): Attempts[] {
   return attemptsOf(run).filter(({ method }) => !READ.test(method));
