@@ -95,7 +95,10 @@ export class KeyLog {
       const inStep = entries.filter(({ steps }) => steps.includes(store.step));
       const handed = entries.filter(({ steps }) => steps.some((step) => isSoonAfter(store, step)));
       const beside = stores.filter(({ step }) => step === store.step);
-      const near = stores.filter((each) => handed.some(({ steps }) => steps.some((step) => isSoonAfter(each, step))));
+      // Each server executes the entries by itself.
+      const near = stores
+        .filter(({ step }) => step.node === store.step.node)
+        .filter((each) => handed.some(({ steps }) => steps.some((step) => isSoonAfter(each, step))));
       if (handed.length === near.length) return handed[near.indexOf(store)];
       // Otherwise the service has skipped one of the entries, and only one that keeps no queue tells which.
       const isPrompt = stores.every(({ step }) => entries.some(({ steps }) => steps.includes(step)));

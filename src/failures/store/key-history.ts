@@ -1,4 +1,5 @@
 import { cutMiddle } from '../../base/cut-middle.ts';
+import { uniqueBy } from '../../base/group-by.ts';
 import { remembered as remember } from '../../base/remembered.ts';
 import { shortenPair } from '../../base/shorten-pair.ts';
 import { showPath, showValue, type Value } from '../../harness/nodes/variables/value.ts';
@@ -7,7 +8,7 @@ import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-r
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import type { Path } from '../own-code/variable.ts';
 import { nameOf, shorten, showCall, showOperation } from '../record/describe-step.ts';
-import { showIdsIn } from '../record/request-ids.ts';
+import { idsIn, showIds } from '../record/request-ids.ts';
 import type { Attempts } from '../record/requests.ts';
 import { type Row, rowAt, timeOf } from '../record/row.ts';
 import { stringsIn, type Write } from '../trail/find-variables.ts';
@@ -109,7 +110,12 @@ export function rowsOfEntries(trail: Trail, write: Write): Row[] {
 
 /** `applies append("x") at index 7, with clientId 5 and seq 3` */
 function describeEntry(run: RecordedRun, { index, command }: Entry, { method, text }: Write): string {
-  const ids = showIdsIn(run.spelled(command)).replaceAll(/\S{21,}/g, (id) => cutMiddle(id, ID_CHARS));
+  // A command may have the fields of all kinds of requests, and fill those of only one.
+  const all = idsIn(run.spelled(command)).filter(({ value }) => value !== text);
+  const filled = all.filter(
+    ({ name, value }) => value !== '0' || !all.some((each) => each.name === name && each.value !== '0'),
+  );
+  const ids = showIds(uniqueBy(filled, (id) => showIds([id]))).replaceAll(/\S{21,}/g, (id) => cutMiddle(id, ID_CHARS));
   return `applies ${showCall(run.method(method), [text])} at index ${index}${ids && `, with ${ids}`}`;
 }
 

@@ -1,15 +1,16 @@
 import { expect, test } from 'vitest';
 import { attemptsOf } from '../../../src/failures/record/requests.ts';
+import { KeyLog } from '../../../src/failures/store/entries.ts';
 import { linkOf } from '../../../src/failures/store/link-of.ts';
 import { RecordedRun } from '../../../src/testkit/lab-test/observed-run/recorded-run.ts';
 
 const NODES = { A: 'server-100-0', A2: 'server-100-1', B: 'server-101-0', c: 'clerk 0', d: 'clerk 1' };
 
 /**
- * The link in a run on the key "k". Each clause is a step, such as `c appends x` or `A applies x 2`. A write is known by its text, and
+ * The trail of a run on the key "k". Each clause is a step, such as `c appends x` or `A applies x 2`. A write is known by its text, and
  * `x:1` gives it the request number 1.
  */
-function linkIn(story: string, { encode = (command) => command, divergences = [] } = {}) {
+function trailIn(story: string, { encode = (command) => command, divergences = [] } = {}) {
   const [steps, messages, texts, holdings] = [[], [], [], []];
   const textOf = (value) =>
     texts.includes(JSON.stringify(value))
@@ -73,8 +74,10 @@ function linkIn(story: string, { encode = (command) => command, divergences = []
     .at(-1);
   const question = { kind: 'wrong-value', evidence: [] };
   const code = { hasEffect: () => false };
-  return linkOf({ run, question, code, key: 'k', operation, holdings, marks: ['["k"]', '[5]'], divergences })?.kind;
+  return { run, question, code, key: 'k', operation, holdings, marks: ['["k"]', '[5]'], divergences };
 }
+
+const linkIn = (story: string, options?) => linkOf(trailIn(story, options))?.kind;
 
 /** A write that goes right. */
 const done = (text, value, index, server = 'A') =>
@@ -149,4 +152,16 @@ test('a write is not called uncommitted if the log hides its commands', () => {
 test('an entry that is skipped after a wrong restore is not blamed', () => {
   const divergences = [{ odd: { restore: { event: 6, node: 0 } } }];
   expect(linkIn(`${FIRST}, c appends two, A starts two 2, A applies two 2, ${ENDS}`, { divergences })).toBeUndefined();
+});
+
+test.each([
+  ['one server executes both', 'A applies two 2, A applies two 3, A has two, A has twotwo', [2, 3]],
+  [
+    'two servers execute one each',
+    'A applies two 2, A applies two 3, A has two, A2 applies two 2, A2 applies two 3, A2 has two',
+    [undefined, undefined],
+  ],
+])('the indices at which a write with two entries is executed, if %s', (_, story, indices) => {
+  const { run, operation, holdings } = trailIn(`c appends two, ${story}, ${ENDS}`);
+  expect(new KeyLog(run, 'k').executedIn(operation, holdings).map((entry) => entry?.index)).toEqual(indices);
 });
