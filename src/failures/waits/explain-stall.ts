@@ -73,7 +73,8 @@ function waitsOf(facts: Facts, ofLabs: FindWaits): Wait[] {
 
 function moveBehind({ run, code }: Facts, [first]: readonly Wait[]): Wait | undefined {
   const [series] = first?.call?.series ?? [];
-  return series?.end === 'refused' ? stoppedMove(run, code, series.last) : undefined;
+  // A reply that keeps a clerk asking is a refusal, in whatever words.
+  return series?.end === 'refused' || series?.end === 'retried' ? stoppedMove(run, code, series.last) : undefined;
 }
 
 /** The leaders of groups that move shards by themselves, and sit on entries of an earlier term. */

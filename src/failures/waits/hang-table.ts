@@ -1,7 +1,9 @@
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
+import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { Question } from '../obligations/question.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { showOperation } from '../record/describe-step.ts';
+import { groupOf } from '../record/raft-calls.ts';
 import { groupName } from '../record/requests.ts';
 import type { Row } from '../record/row.ts';
 import { timeOf } from '../record/row.ts';
@@ -15,6 +17,8 @@ import { announcedIn, describeSeries } from './exchange.ts';
 import { lastEventOf, lastFault, type Series, type Wait } from './wait.ts';
 
 const OTHERS_MAX = 2;
+/** With so many RPCs, a clerk could have been round all its servers. */
+const TRIES_MIN = 10;
 const END = Number.POSITIVE_INFINITY;
 
 type Fault = NonNullable<Question['faultsInForce']>[number];
@@ -48,6 +52,7 @@ export function hangTableOf({ run, code, question, key, marks }: Trail, waits: r
   const faults = describeFaults(inForce, [step.node, ...series.map(({ last }) => last.to)]);
   const rows = [
     ...series.map(ofSeries),
+    ...untriedLeader(run, step, series),
     ...(faults === '' ? [] : [{ event: lastFault(run) || step.event, node: null, text: faults }]),
     ...answering.map(ofServer),
     ...(code ? otherGroups(run, code, series) : []).map(ofServer),
@@ -57,6 +62,19 @@ export function hangTableOf({ run, code, question, key, marks }: Trail, waits: r
   const title = `${run.name(step.node)}’s ${call} of ${timeOf(run, step.event)}, still waiting at ${timeOf(run, END)}`;
   const isNamed = question.evidence.some(({ node, client }) => (client ?? node) === step.node);
   return { title, rows: rows.slice(-TABLE_ROWS_MAX), isOfEnd: true, showsFailure: isNamed };
+}
+
+/** The leader of the latest term, if a client keeps calling its group in vain, and has not tried it since that call began. */
+function untriedLeader(run: RecordedRun, { node, event }: RecordedStep, series: readonly Series[]): Row[] {
+  const [first] = series;
+  if (first === undefined || !series.every(({ end }) => end === 'lost' || end === 'redirected')) return [];
+  const roleOf = (server: number) => run.statusAt(server, END).role;
+  const [leader] = groupOf(run, first.last.to)
+    .filter((server) => run.statusAt(server, END).isUp && roleOf(server)?.isLeader)
+    .sort((a, b) => (roleOf(b)?.term ?? 0) - (roleOf(a)?.term ?? 0));
+  const sent = run.record.messages.filter((each) => each.from === node && each.sent >= event);
+  if (leader === undefined || sent.length < TRIES_MIN || sent.some(({ to }) => to === leader)) return [];
+  return [{ event: first.last.sent, node, text: `has not tried ${run.name(leader)}, which leads` }];
 }
 
 /** The faults that concern the waiting client or its servers come first. */

@@ -1,3 +1,4 @@
+import { groupsOf } from '../../base/group-by.ts';
 import { showNumber } from '../../base/show-number.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { type Evidence, evidence } from '../lab-test/failure.ts';
@@ -39,7 +40,9 @@ export function lagOf(group: ServerGroup): Lag | undefined {
   const behind = placed.filter(({ index }) => index < furthest);
   const parts = [
     ...(furthest === 0 ? [] : [describeFurthest(ahead, behind.length === 0)]),
-    ...behind.map((one) => `${one.server.spec.name} ${describeBehind(group, one)}`),
+    ...groupsOf(behind, (one) => describeBehind(group, one, 1)).map(
+      (alike) => `${namesOf(alike)} ${describeBehind(group, alike[0], alike.length)}`,
+    ),
     ...restored.map(
       ({ server, atMs }) =>
         `${server.spec.name} has applied nothing since it restarted from a snapshot at ${seconds(atMs)}`,
@@ -74,14 +77,16 @@ function describeFurthest(servers: readonly Progress[], isEverybody: boolean): s
   return `${namesOf(servers)} ${has} applied up to index ${servers[0]?.index}${since}`;
 }
 
-function describeBehind(group: ServerGroup, { server, index, atMs }: Progress): string {
-  if (index > 0 && server.isAlive && group.world.nowMs - atMs < RECENT_MS) return `has applied up to index ${index}`;
+/** @param count the number of servers that the words are about. */
+function describeBehind(group: ServerGroup, { server, index, atMs }: Progress, count: number): string {
+  const [has, is] = count === 1 ? ['has', 'is'] : ['have', 'are'];
+  if (index > 0 && server.isAlive && group.world.nowMs - atMs < RECENT_MS) return `${has} applied up to index ${index}`;
   const stopped =
     index === 0
-      ? `has applied nothing since ${seconds(atMs)}`
+      ? `${has} applied nothing since ${seconds(atMs)}`
       : `stopped applying after index ${index}, at ${seconds(atMs)}`;
-  if (!server.isAlive) return `${stopped}, and is down`;
-  return group.isConnected(server) ? stopped : `${stopped}, and is disconnected`;
+  if (!server.isAlive) return `${stopped}, and ${is} down`;
+  return group.isConnected(server) ? stopped : `${stopped}, and ${is} disconnected`;
 }
 
 /** One clause for each method that was refused. */

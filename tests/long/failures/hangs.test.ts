@@ -20,6 +20,12 @@ test('a follower that is cut off and keeps refusing is shown with its own state,
   expect(text).toMatch(new RegExp(`^faults: [^;]*${server}`, 'm'));
 });
 
+test('a clerk that stays with one server is told which one leads', async () => {
+  const bug = inFile('rsm/server-group.ts')('(first + offset) % this.servers.length', 'first + 0 * offset');
+  const text = textOf(await explained('kvraft/service/one-partition', [bug]));
+  expect(text).toMatch(/^clerk \d+: has not tried server [1-4], which leads$/m);
+});
+
 const inStore = (find: string, replace: string) => ({ file: 'kvappend.ts', find, replace });
 const RETURNS = 'if (answer !== undefined) return answer;';
 const VALUES = 'const values = new Map<string, string>();';

@@ -53,6 +53,7 @@ test.each([
     ],
     undefined,
   ],
+  ['is of another shard', [{ ...refusal, args: '{"shard":3}' }], undefined],
   ['is still repeated', [refusal, ...lately(LEADER, NOT_READY)], undefined],
   ['only goes to a follower', lately(FOLLOWER, WRONG_LEADER), expect.stringContaining('does not try server-101-1')],
 ])('the move of a shard, if its offer %s', (_, offers, text) => {
