@@ -21,7 +21,7 @@ export const UNNAMED_COURSE = '2022';
 export const OWN_COURSE = 'own';
 
 /** A year without a course of its own → its name, and the course that has its labs. */
-export const SAME_LABS: ReadonlyMap<string, { name: string; labsOf: string }> = new Map([
+const SAME_LABS: ReadonlyMap<string, { name: string; labsOf: string }> = new Map([
   ['2023', { name: '6.5840 (2023)', labsOf: '2022' }],
 ]);
 
@@ -31,7 +31,9 @@ export const COURSE_IDS: readonly string[] = [...COURSES.map(({ id }) => id), ..
 /** @throws LabsError for a course that is not known. */
 export function findCourse(id: string): Course {
   if (id === OWN_COURSE) return { id, name: 'a course without labs', labs: LABS, parts: [], tests: [], fuzzTests: [] };
-  const course = COURSES.find((each) => each.id === (SAME_LABS.get(id)?.labsOf ?? id));
+  const same = SAME_LABS.get(id);
+  if (same !== undefined) return { ...findCourse(same.labsOf), name: same.name };
+  const course = COURSES.find((each) => each.id === id);
   if (course !== undefined) return course;
   const years = COURSE_IDS.filter((each) => /^\d+$/.test(each));
   const nearest = id > (years.at(-1) ?? '') ? years.at(-1) : years[0];

@@ -17,7 +17,7 @@ import {
   withLabs,
   withPolicy,
 } from '../../labs/courses/course.ts';
-import { COURSE_IDS, COURSES, findCourse, OWN_COURSE, SAME_LABS, UNNAMED_COURSE } from '../../labs/courses/registry.ts';
+import { COURSE_IDS, COURSES, findCourse, OWN_COURSE, UNNAMED_COURSE } from '../../labs/courses/registry.ts';
 import { LABS } from '../../labs/registry.ts';
 import { labRecordsIn } from '../../scenarios/own-lab/record.ts';
 import type { Original } from '../../testkit/lab-test/original.ts';
@@ -194,8 +194,7 @@ export function loadConfig(folder: string, request: ConfigRequest = {}): LoadedC
     },
     leftOut: own?.leftOut ?? [],
     isCourseAssumed: named === undefined,
-    title:
-      config.title ?? (labs.id === HANDOUT_COURSE ? 'The handout’s tests' : (SAME_LABS.get(named ?? '') ?? labs).name),
+    title: config.title ?? (labs.id === HANDOUT_COURSE ? 'The handout’s tests' : labs.name),
     parts: Object.fromEntries(
       Object.entries(parts).map(([id, part]) => [
         id,
