@@ -27,10 +27,9 @@ export class CpuAllowance {
     return this.#usedMs + ms > this.#limitMs;
   }
 
-  /** Lowers the limit, which includes the time that is used already. */
+  /** Lowers the limit, which includes the time that is used already. Only further work aborts the signal. */
   limitTo(ms: number): void {
     this.#limitMs = ms;
-    if (this.lacks(0)) this.giveUp();
   }
 
   giveUp(): void {

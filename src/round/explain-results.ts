@@ -2,7 +2,7 @@ import { uniqueBy } from '../base/group-by.ts';
 import { shownLine } from '../base/shown-text.ts';
 import { SourceFiles } from '../failures/own-code/source-files.ts';
 import { addHarm } from '../failures/race-harm.ts';
-import { addCauses, costOf } from '../failures/root-cause/add-causes.ts';
+import { addCauses, costOf, mayHaveExplanation } from '../failures/root-cause/add-causes.ts';
 import type { Explainer } from '../failures/root-cause/explainer.ts';
 import { rootCauseOf } from '../failures/root-cause/root-cause-of.ts';
 import { isShrinkableShortRun, shrinkFind } from '../failures/shrink/shrink-find.ts';
@@ -65,15 +65,21 @@ export async function explainFirst(
   };
   // An only failure will lead the report, so its larger run needs no explanation.
   const [only, other] = results.filter(({ run }) => run.failure !== null);
+  if (only !== undefined && other === undefined && isShrinkableShortRun(only)) await refine(only);
+  // A refined run takes the place of the urgent one.
+  const shown = () => new Set(results.filter((each) => inFull.has(each) || each === urgent?.result));
   if (urgent !== undefined) {
-    await refine(urgent.result);
-    await addCauses([...inFull], explainer, { onError, inFull });
+    await addCauses([...shown()], explainer, { onError, inFull: shown() });
     urgent.onExplained();
-  } else if (only !== undefined && other === undefined && isShrinkableShortRun(only)) await refine(only);
+  }
+  let unrefined: FinishedRun[] | undefined;
   for (;;) {
-    const explained = await addCauses(results, explainer, { onError, inFull });
+    const explained = await addCauses(results, explainer, { onError, inFull: shown() });
     const [first] = causesOf(makeDocument(explained, context));
     if (first === undefined) return explained;
+    // The time may run out after a run is shrunk, and before it is explained.
+    if (unrefined && explainer.options.signal?.aborted && !first.failure.rootCause?.isExamined) return unrefined;
+    unrefined = explained;
     const leading = resultOf(first, results);
     if (leading === undefined || inFull.has(leading) || inFull.size === REFINED_MAX) {
       const isRace = first.failure.property === NO_DATA_RACE;
@@ -101,10 +107,16 @@ export function resultOf({ run: shown }: Pick<Cause, 'run'>, results: readonly F
 /** Of the runs with the error that a report would begin with, the one that needs the shortest record. */
 export function shortestOfFirstError(results: readonly FinishedRun[], context: RunContext): FinishedRun | undefined {
   const [first] = causesOf(makeDocument(results, context));
-  const runs = first?.severity === 'error' ? [first.run, ...first.outcomes.map(({ shown }) => shown)] : [];
-  const failed = runs.flatMap((run) => (run.failure && resultOf({ run }, results)) ?? []);
-  const cost = (result: FinishedRun) => costOf({ ...result, failure: result.run.failure });
-  return failed.sort((a, b) => cost(a) - cost(b))[0];
+  if (first?.severity !== 'error') return undefined;
+  // The run that stands for a search may have another error.
+  const others = first.outcomes.flatMap(({ id, shown }) => (id.endsWith('/search') ? [] : shown));
+  const candidates = [first.run, ...others].flatMap((run) => {
+    const result = resultOf({ run }, results);
+    return result?.run.failure ? { result, failed: { ...result, failure: result.run.failure } } : [];
+  });
+  return candidates
+    .filter(({ failed }) => mayHaveExplanation(failed))
+    .sort((a, b) => costOf(a.failed) - costOf(b.failed))[0]?.result;
 }
 
 async function shrunk(result: FinishedRun, { runner }: Explainer): Promise<FinishedRun> {

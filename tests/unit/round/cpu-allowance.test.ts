@@ -34,7 +34,7 @@ test('runs that go on beside a task take their share of the CPU time', () => {
 test.each([
   [1_000, false],
   [500, true],
-])('a limit of %i ms after 600 ms of work ends the allowance: %s', async (limitMs, isSpent) => {
+])('a limit of %i ms after 600 ms of work ends further work: %s', async (limitMs, isSpent) => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   let cpuMs = 0;
@@ -44,5 +44,7 @@ test.each([
     vi.advanceTimersByTime(1_000);
   });
   allowance.limitTo(limitMs);
+  expect(allowance.signal.aborted).toBe(false);
+  await allowance.spendOn(async () => vi.advanceTimersByTime(1_000));
   expect([allowance.signal.aborted, allowance.lacks(500)]).toEqual([isSpent, true]);
 });

@@ -9,7 +9,7 @@ import { explainOne, ownPlacesIn } from '../../../round/explain-round.ts';
 import type { TestRound } from '../../../round/test-round.ts';
 import type { Schedule } from '../../../runner/execution/schedule/schedule.ts';
 import { tokenOf } from '../../../runner/execution/token.ts';
-import { type FinishedRun, isFailure, isPending } from '../../../runner/verdict/run-result.ts';
+import { type FinishedRun, isFailure, isPending, type PlannedRun } from '../../../runner/verdict/run-result.ts';
 import { rowsSoFar, type ShowSoFar } from './progress.ts';
 
 /** With thousands of seeds, the screen is drawn again only when the number of results has grown by this factor. */
@@ -22,6 +22,8 @@ export class AnswersSoFar {
   readonly #round: TestRound;
   readonly #context: RunContext;
   readonly #show: ShowSoFar;
+  /** The failures that only the final report explains. */
+  readonly #tooLong = new Set<PlannedRun>();
   #schedule: Schedule | undefined;
   #results: FinishedRun[] = [];
   /** The first failure, if it was known before the course's verdict on its run. */
@@ -60,8 +62,9 @@ export class AnswersSoFar {
     const document = this.#draw();
     if (failureCount > 0) this.#placing ??= this.#addPlaces();
     const first = this.explaining === undefined && !this.#hasEnded ? this.#firstError(document) : undefined;
+    if (first === undefined || this.#tooLong.has(first.plannedRun)) return;
     // In a moment, it is known whether an earlier test fails, too.
-    if (first === undefined || (isStopping && unsettled.has(first.plannedRun))) return;
+    if (isStopping && unsettled.has(first.plannedRun)) return;
     // While other runs go on, one of them may become the first error instead.
     const hasSpareCore = this.#round.running.count === 1 && this.#round.plan.settings.jobs > 1;
     if (first.work === undefined && !hasSpareCore) return;
@@ -70,6 +73,10 @@ export class AnswersSoFar {
       .catch(() => first)
       .then((explained) => {
         this.#explained = explained;
+        if (explained === undefined) {
+          this.#tooLong.add(first.plannedRun);
+          this.explaining = undefined;
+        }
         this.#draw();
       });
     this.#draw();
