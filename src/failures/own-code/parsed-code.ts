@@ -2,13 +2,12 @@ import { remembered } from '../../base/remembered.ts';
 import type { StackMap } from '../../runner/submission/stack-map.ts';
 import type { RecordedCode, RecordedStep, RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { Effect } from '../source/effects.ts';
+import { isPrint } from '../source/is-print.ts';
 import { Program } from '../source/program.ts';
-import { exprsOf, inputsOf, isOperation, lastName, partsOf, type Stmt } from '../source/syntax.ts';
+import { type Expr, inputsOf, lastName, partsOf, type Stmt } from '../source/syntax.ts';
 import { CodeOfRun, type OwnCode, type Statement } from './code-of-run.ts';
 import { findOwnCode } from './find-own-code.ts';
 import type { SourceFiles } from './source-files.ts';
-
-const COMPARISONS = ['==', '!=', '===', '!==', '<', '<=', '>', '>='];
 
 /** Finds the statements of a record, and parses their files. */
 export function parseOwnCode(
@@ -53,11 +52,13 @@ export class ParsedCode extends CodeOfRun {
     return this.code.statements.filter((each) => reads(this.stmtOf(each)));
   }
 
-  /** Does any statement compare a variable or a field of this name, or something that it computes from it? */
-  compares(name: string): boolean {
-    return this.program.stmts
-      .flatMap(exprsOf)
-      .some((each) => isOperation(each, ...COMPARISONS) && partsOf(each).some((part) => lastName(part) === name));
+  /** Does a variable or a field of this name have any use, apart from its own updates and from prints? */
+  isUsed(name: string): boolean {
+    const isNamed = (expr: Expr) => name !== '' && lastName(expr) === name;
+    const isUpdate = ({ assignments }: Stmt) => assignments.some(({ target }) => partsOf(target).some(isNamed));
+    return this.program.stmts.some(
+      (stmt) => !isPrint(stmt) && !isUpdate(stmt) && inputsOf(stmt).flatMap(partsOf).some(isNamed),
+    );
   }
 
   /** Go's sites are lines, and so belong to the first statement of their function there. Those of TypeScript have a column. */

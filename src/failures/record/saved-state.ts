@@ -104,8 +104,10 @@ const meaningsOf = oncePerRun((run): ReadonlyMap<string, string> => {
         if (saved === value && !names.has(name)) matches.set(name, (matches.get(name) ?? 0) + 1);
       }
     }
-    const [best] = [...matches].sort(([, a], [, b]) => b - a);
-    if (best !== undefined && best[1] * 2 >= list.length) names.set(best[0], meaning);
+    const [best, second] = [...matches].sort(([, a], [, b]) => b - a);
+    // A saved `lastApplied` equals the snapshot's index whenever a snapshot is taken.
+    if (best === undefined || (best[1] === second?.[1] && !isUnnamed(best[0]))) continue;
+    if (best[1] * 2 >= list.length) names.set(best[0], meaning);
   }
   return names;
 });

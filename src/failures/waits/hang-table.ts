@@ -68,10 +68,11 @@ export function hangTableOf({ run, code, question, key, marks }: Trail, waits: r
 function untriedLeader(run: RecordedRun, { node, event }: RecordedStep, series: readonly Series[]): Row[] {
   const [first] = series;
   if (first === undefined || !series.every(({ end }) => end === 'lost' || end === 'redirected')) return [];
-  const roleOf = (server: number) => run.statusAt(server, END).role;
-  const [leader] = groupOf(run, first.last.to)
-    .filter((server) => run.statusAt(server, END).isUp && roleOf(server)?.isLeader)
-    .sort((a, b) => (roleOf(b)?.term ?? 0) - (roleOf(a)?.term ?? 0));
+  const group = groupOf(run, first.last.to).map((server) => ({ server, ...run.statusAt(server, END) }));
+  const term = Math.max(...group.map(({ role }) => role?.term ?? 0));
+  const leader = group.find(
+    ({ isUp, isCutOff, role }) => isUp && !isCutOff && role?.isLeader && role.term === term,
+  )?.server;
   const sent = run.record.messages.filter((each) => each.from === node && each.sent >= event);
   if (leader === undefined || sent.length < TRIES_MIN || sent.some(({ to }) => to === leader)) return [];
   return [{ event: first.last.sent, node, text: `has not tried ${run.name(leader)}, which leads` }];

@@ -75,7 +75,7 @@ export function partingFrom({ run, code }: Facts, event: number, usualEvents: re
 
 /**
  * The last report before an event that changes the coordinator's state, although the task had been reported before. That is a
- * mistake if it changes a counter on which a decision depends, or stores a file of the task.
+ * mistake if it changes a counter that is more than a statistic, or stores a file of the task.
  */
 export function surplusReport({ run, code }: Facts, until: number, file?: string): KeyEvent[] {
   const attempts = taskAttemptsOf(run);
@@ -83,7 +83,7 @@ export function surplusReport({ run, code }: Facts, until: number, file?: string
   const giving = new Set(run.step(attempts[0]?.given.sent)?.changes?.map(([, , site]) => site));
   const isCount = ({ path, before, after }: Difference) =>
     Math.abs(Number(after) - Number(before)) === 1 &&
-    code?.compares(nameIn(path.findLast((segment) => segment.startsWith('.')) ?? '')) === true;
+    code?.isUsed(nameIn(path.findLast((segment) => segment.startsWith('.')) ?? '')) === true;
   const found = attempts.flatMap((attempt) => {
     const step = run.step(attempt.report?.arrived);
     if (step === undefined || step.event > until || !isReported(run, attempt, step.event - 1)) return [];

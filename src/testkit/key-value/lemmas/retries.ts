@@ -28,6 +28,7 @@ export const retryKeepsNumber: Obligation<Trail> = ({ run, question, key, answer
     const numbers = unlike(other?.requests.findLast(({ name }) => !READ.test(name)))
       .filter(({ value }) => /\d/.test(value) && value !== textIn(run, other?.args))
       .map(({ name }) => name);
+    if (other !== undefined && numbers.length === 0) return undefined;
     const isRenumbered = (retry: Request) => {
       const changed = unlike(retry).map(({ name }) => name);
       return changed.length > 0 && numbers.every((name) => changed.includes(name));

@@ -133,9 +133,9 @@ test.each([
 });
 
 test.each([
-  ['a decision depends on it', 'if (this.reports < 0) return;', /^has counted a second report/],
-  ['it is only a statistic', '', /^has not returned true from done/],
-])('a counter of all reports is blamed for a hang only if %s', async (_, check, text) => {
+  ['a decision depends on it', 'if (!this.reports) return;', /^has counted a second report/],
+  ['it is only a statistic', 'console.log(this.reports);', /^has not returned true from done/],
+])('the cause of a hang beside a counter of all reports, if %s', async (_, check, text) => {
   const { waits } = await withStatements('straggler', [
     edit('task-table.ts', '  /** Counts a task once', '  private reports = 0;\n  /** Counts a task once'),
     edit(

@@ -69,7 +69,9 @@ export const HANGS = [
   check('a store without shards has a table, also if its statements were not recorded', ['K21'], (full) => {
     const table = tableOf(full);
     expect(table).toMatch(/^clerk 0’s append\("k", "x 0 y"\) of 440 ms, still waiting at [\d,]+ ms\n/);
-    expect(table).toMatch(/^clerk 0: PutAppend to server 2 failed: down.*\nfaults: server 2 is down/m);
+    expect(table).toMatch(
+      /^clerk 0: PutAppend to server 2 failed: down.*\nclerk 0: has not tried server 0, which leads\nfaults: server 2 is down/m,
+    );
     expect(tableOf(explainRun({ ...full.explanation.run.record, code: undefined }, full.failure))).toBe(table);
   }),
 
