@@ -62,8 +62,6 @@ const TABLE_ROWS_MAX = 12;
 
 /** If the mistake is known, the lines around it come before the history of its values. */
 const LATER = 5;
-/** A further guess comes after the lines next to the first excerpt's subjects. */
-const GUESS_DELAY = 1;
 /** The main line of every excerpt has about this order at most, so that a pipe gets all of them. */
 export const LAST_START = 8;
 
@@ -79,8 +77,7 @@ export function excerptParagraphs(
     const earlier = excerpts.slice(0, at);
     // An excerpt without a sentence goes on with the same step.
     const isLater = setting.isMistakeKnown && at > 0 && excerpt.lead !== undefined && !excerpt.isOtherSide;
-    const delay = isLater ? LATER : at > 0 && excerpt.certainty === 'guess' && !isCompact ? GUESS_DELAY : 0;
-    const start = Math.min((isCompact ? 1.4 : 2) * at + delay, LAST_START + at / 100);
+    const start = Math.min((isCompact ? 1.4 : 2) * at + (isLater ? LATER : 0), LAST_START + at / 100);
     const context = earlier.some((each) => each.context === excerpt.context) ? undefined : excerpt.context;
     const paragraphs = paragraphsOf(
       { ...excerpt, context, lines: newLines(excerpt, earlier) },
