@@ -20,13 +20,12 @@ export function textOfBytes(bytes: string): string {
   return textOrBytes(Uint8Array.from(bytes, (byte) => byte.charCodeAt(0)));
 }
 
-/** Bytes of a Go program for people: a `time.Time` as Go prints it in UTC, and anything else as text. */
+/** Bytes of a Go program for people: a `time.Time` as a time, and anything else as text. */
 export function readableBytes(bytes: string): string {
   if (bytes.length !== 15 || !bytes.startsWith('\x01\0\0\0')) return textOfBytes(bytes);
   const view = new DataView(Uint8Array.from(bytes, (byte) => byte.charCodeAt(0)).buffer);
-  const date = new Date((Number(view.getBigInt64(1)) - UNIX_EPOCH_S) * 1_000).toISOString();
-  const fraction = `.${String(view.getUint32(9)).padStart(9, '0')}`.replace(/\.?0*$/, '');
-  return `${date.slice(0, -5).replace('T', ' ')}${fraction}`;
+  const [seconds, ns] = [Number(view.getBigInt64(1)), view.getUint32(9)];
+  return seconds === 0 && ns === 0 ? 'zero time' : `time.Unix(${seconds - UNIX_EPOCH_S}, ${ns})`;
 }
 
 /** A message that cites JSON of a Go program, with the quotes inside its texts written as JSON writes them. */
