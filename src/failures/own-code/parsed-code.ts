@@ -2,7 +2,6 @@ import { remembered } from '../../base/remembered.ts';
 import type { StackMap } from '../../runner/submission/stack-map.ts';
 import type { RecordedCode, RecordedStep, RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { Effect } from '../source/effects.ts';
-import { isPrint } from '../source/is-print.ts';
 import { Program } from '../source/program.ts';
 import { type Expr, inputsOf, lastName, partsOf, type Stmt } from '../source/syntax.ts';
 import { CodeOfRun, type OwnCode, type Statement } from './code-of-run.ts';
@@ -52,12 +51,13 @@ export class ParsedCode extends CodeOfRun {
     return this.code.statements.filter((each) => reads(this.stmtOf(each)));
   }
 
-  /** Does a variable or a field of this name have any use, apart from its own updates and from prints? */
+  /** Does a variable or a field of this name have any use, apart from its own updates and from calls that may be prints? */
   isUsed(name: string): boolean {
     const isNamed = (expr: Expr) => name !== '' && lastName(expr) === name;
+    const isOnlyCall = ({ kind, assignments }: Stmt) => kind === 'plain' && assignments.length === 0;
     const isUpdate = ({ assignments }: Stmt) => assignments.some(({ target }) => partsOf(target).some(isNamed));
     return this.program.stmts.some(
-      (stmt) => !isPrint(stmt) && !isUpdate(stmt) && inputsOf(stmt).flatMap(partsOf).some(isNamed),
+      (stmt) => !isOnlyCall(stmt) && !isUpdate(stmt) && inputsOf(stmt).flatMap(partsOf).some(isNamed),
     );
   }
 
