@@ -20,7 +20,7 @@ test.each<[string, Partial<RunFailure>]>([
   const run = await judgeRun(PLANNED, EXCUSABLE, async () => repeat);
   expect(run).toMatchObject({ digest: 'without the fault', faults: [], failure: repeat.failure });
   expect(run.failure?.conditions).toBeUndefined();
-  expect(worded(known(run.failure ?? undefined, 'failure')).actual).toContain('this run leaves out');
+  expect(worded(known(run.failure ?? undefined, 'failure')).actual).toContain('this run repeats the seed without');
   expect(replayOf({ plannedRun: PLANNED, run }).variation).toMatchObject({ omittedKinds: ['clock'] });
 });
 
