@@ -83,7 +83,7 @@ test('the report says what an edit has fixed and broken, and a passing part is s
   cpSync(packagePath('reference', 'labs'), cwd, { recursive: true });
   expect((await report(cwd, '2C/figure-8-commit', '--seed', '2')).text).not.toContain('fixed:');
   expect((await report(cwd, '2A')).text).toMatchInlineSnapshot(`
-    "Part 2A has passed. To look for rarer bugs, add --search.
+    "Part 2A has passed, but grading may use more seeds. To look for rarer bugs, add --search.
 
     2A  Raft: leader election   13 of 13 points
       ✓ the course’s tests: 3 of 3 pass, each in one run
@@ -149,8 +149,8 @@ test('the task for VS Code finds each cause at its line, and overwrites nothing'
     return match === null ? [] : [[match[pattern.file], match[pattern.severity]]];
   });
   expect(problems).toEqual([
-    ['raft/leader.ts', 'error'],
     ['mapreduce/run-reduce.ts', 'error'],
+    ['raft/leader.ts', 'error'],
   ]);
   const again = await labs(['init', '.', '--vscode'], { cwd });
   expect([again.exitCode, again.stderr]).toEqual([EXIT.usage, expect.stringContaining('exists already')]);
