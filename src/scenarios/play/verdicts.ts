@@ -36,11 +36,9 @@ export function failedAssertion({ variation, isFaultFree }: World, words: Words)
   return new PropertyViolated(scenarioPasses, { kind: 'assertion', ...words, cause: 'assertion', evidence: [] });
 }
 
-/** An assertion about a rule has failed. That a condition is not true says nothing beyond the assertion's words and line. */
+/** An assertion about a rule has failed. */
 export function brokenBy(rule: Rule, words: Words, evidence: readonly Evidence[]): PropertyViolated {
-  const isCondition = words.expected === 'true' && ['false', 'undefined', 'null'].includes(words.actual ?? '');
-  const values = isCondition && { expected: '', actual: '' };
-  return new PropertyViolated(rule, { ...words, ...values, kind: 'assertion', cause: 'assertion', evidence });
+  return new PropertyViolated(rule, { ...words, kind: 'assertion', cause: 'assertion', evidence });
 }
 
 /**

@@ -164,6 +164,16 @@ describe('a lab’s own test', () => {
   });
 
   test.for([
+    ['assert.ok(1 > 2)', '', ''],
+    ['assert.ok([].at(0))', '', ''],
+    ['assert.ok([].length)', 'true', '0'],
+    ['assert.equal([].at(0), true)', 'true', 'undefined'],
+    ['assert.deepEqual(false, true)', 'true', 'false'],
+  ])('shows the values of %s only if they tell something', async ([body, expected, actual]) => {
+    expect((await play({ body })).failure).toMatchObject({ expected, actual });
+  });
+
+  test.for([
     ['{}', 'passed'],
     ["{ rule: 'promises-last' }", 'failed'],
   ])('is failed by a minor invariant only if it names that rule: %s', async ([options, status]) => {
