@@ -1,10 +1,9 @@
 import { textOrBytes } from './decode-text.ts';
+import { showWallTime } from './go-time.ts';
 
 /** `AppendPacked` in `src/languages/go/guest/node/json.go` writes these characters, and those below a space, as `~` and one more. */
 const PACKED = '"\\~';
 const FIRST_CODE = 0xa0;
-/** Go counts its seconds from the year 1. */
-const UNIX_EPOCH_S = 62_135_596_800;
 
 /** The bytes of a text that a Go program has put into a message, one in each character. */
 export function unpackedBytes(text: string): string {
@@ -24,8 +23,7 @@ export function textOfBytes(bytes: string): string {
 export function readableBytes(bytes: string): string {
   if (bytes.length !== 15 || !bytes.startsWith('\x01\0\0\0')) return textOfBytes(bytes);
   const view = new DataView(Uint8Array.from(bytes, (byte) => byte.charCodeAt(0)).buffer);
-  const [seconds, ns] = [Number(view.getBigInt64(1)), view.getUint32(9)];
-  return seconds === 0 && ns === 0 ? 'zero time' : `time.Unix(${seconds - UNIX_EPOCH_S}, ${ns})`;
+  return showWallTime(view.getBigInt64(1), BigInt(view.getUint32(9)));
 }
 
 /** A message that cites JSON of a Go program, with the quotes inside its texts written as JSON writes them. */

@@ -1,10 +1,9 @@
+import { EPOCH_S } from '../../../base/go-time.ts';
 import { RandomStream } from '../../../base/random.ts';
 import { STANDALONE_LATER_S } from '../../../harness/nodes/protocol.ts';
 
 /** Go takes a monotonic clock that shows 0 for a broken one: it begins here. */
 export const ORIGIN_MS = 1_000_000;
-/** Virtual time zero as a wall-clock time: the first day of the course, 2022-01-11T00:00:00Z. */
-export const EPOCH_S = 1_641_859_200;
 const NS_PER_MS = 1e6;
 const NS_PER_S = 1e9;
 /**

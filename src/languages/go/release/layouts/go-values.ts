@@ -1,3 +1,4 @@
+import { showNs, showWallTime } from '../../../../base/go-time.ts';
 import {
   type Compound,
   quoted,
@@ -28,10 +29,6 @@ const NO_KEYS: readonly string[] = [];
 const NOWHERE: Place = [0, 0];
 /** A node of the trie that `sync.Map` is. */
 const TRIE = { overflow: 8, key: 16, value: 32, entryBytes: 48 } as const;
-
-const NS_PER_MS = 1e6;
-/** Seconds from the year 1 to virtual time zero (`go-clock.ts`). */
-const EPOCH_S = 62_135_596_800 + 1_641_859_200;
 
 /**
  * Reflection from outside: reads values from the memory of a Go program. The program does not run for it. `reflect` inside the
@@ -339,12 +336,7 @@ export function showChannel(queued: number, isClosed: boolean): string {
 /** A time on the node's clock, which begins with the run. */
 function showTime(view: DataView, at: number): string {
   const [wall, rest] = [view.getBigUint64(at, true), view.getBigInt64(at + 8, true)];
-  if (wall >> 63n === 1n) return `at ${showNs(rest)}`;
-  return wall === 0n && rest === 0n ? 'zero time' : `at ${showNs((rest - BigInt(EPOCH_S)) * 1_000_000_000n + wall)}`;
-}
-
-function showNs(ns: bigint): string {
-  return `${Math.round((Number(ns) / NS_PER_MS) * 1000) / 1000} ms`;
+  return wall >> 63n === 1n ? `at ${showNs(rest)}` : showWallTime(rest, wall);
 }
 
 /** The fewest digits that name the number, as Go prints it. */

@@ -1,5 +1,6 @@
 import { posix } from 'node:path';
 import { known } from '../../../../base/assert.ts';
+import { EPOCH_S } from '../../../../base/go-time.ts';
 import { ProtocolViolation } from '../../../../harness/nodes/protocol.ts';
 import type { DeviceWorld, WorkingFolders } from '../../../../harness/nodes/runtime.ts';
 import type { SimNode } from '../../../../harness/nodes/sim-node.ts';
@@ -10,7 +11,6 @@ import {
   REPORTED,
   type SharedFolder,
 } from '../../../../harness/storage/file-operation.ts';
-import { EPOCH_S } from '../go-clock.ts';
 import type { JsTable, JsValue } from '../js-values.ts';
 import { FILE_CALLS, natural, PROCESS_CALLS, position } from './file-calls.ts';
 import { attempt, FileError, type Inode } from './inodes.ts';
