@@ -14,6 +14,7 @@ import {
   deposalAfter,
   describeDeposal,
   describeSeries,
+  isInVain,
   lastEnded,
   reactionTo,
   receiverOf,
@@ -95,8 +96,7 @@ export function callWaits(run: RecordedRun, step: RecordedStep): Wait[] {
   const others = receiverOf(run, first);
   // The other question is why the clerk does not return.
   const criteria: Criterion[] = reaction.map((each) => ({ ...each, method: call.method }));
-  const isInVain = series.every(({ end }) => end === 'lost' || end === 'redirected');
-  if (isInVain && groupOf(run, first.last.to).some((server) => series.every(({ last }) => last.to !== server)))
+  if (isInVain(series) && groupOf(run, first.last.to).some((server) => series.every(({ last }) => last.to !== server)))
     criteria.unshift({ event: first.last.sent, isMisdirected: true });
   const isCut = first.messages.length > 1 && own.some(({ sent }) => sent < since);
   const window = isCut ? `; in the last ${showNumber((run.record.endMs - msAt(run, since)) / 1_000, 0)} s` : '';

@@ -6,7 +6,7 @@ import type { RecordedMessage, RecordedStep, TextId } from '../../testkit/lab-te
 import { field, nameOf, shorten, showValue } from '../record/describe-step.ts';
 import { timeOf } from '../record/row.ts';
 import type { Criterion } from '../slice/focus.ts';
-import { configurationIn } from '../store/shard-groups.ts';
+import { configurationIn, serverGroupsOf } from '../store/shard-groups.ts';
 import { ENDS, eventBeforeEnd, PATIENCE_MS, type Series, type Wait } from './wait.ts';
 
 type End = Series['end'];
@@ -14,6 +14,8 @@ type End = Series['end'];
 /** Series named in one sentence. */
 const SERIES_MAX = 3;
 const NAMES_MAX = 3;
+/** With so many RPCs, a sender could have been round all its servers. Fewer failures belong to every change of leader. */
+const TRIES_MIN = 10;
 
 /** Sorts RPCs by their ends, the most telling first. Those that are still under way are left out. */
 export function seriesOf(run: RecordedRun, messages: readonly RecordedMessage[]): Series[] {
@@ -84,6 +86,30 @@ export function announcedIn(run: RecordedRun, value: TextId | undefined): Return
 function isRefusal(run: RecordedRun, message: RecordedMessage): boolean {
   const isDenied = ['success', 'voteGranted'].some((name) => field(run.value(message.value), name) === false);
   return isDenied || errorOf(run, message) !== undefined;
+}
+
+/** Have all RPCs been lost, or sent elsewhere by a follower? */
+export function isInVain(series: readonly Series[]): boolean {
+  return series.every(({ end }) => end === 'lost' || end === 'redirected');
+}
+
+/**
+ * The leader of a group's latest term, if a node keeps calling that group in vain, and never calls the leader.
+ *
+ * @param sent the node's RPCs, of which `series` are the latest.
+ */
+export function untriedLeader(
+  run: RecordedRun,
+  series: readonly Series[],
+  sent: readonly RecordedMessage[],
+): number | undefined {
+  const [first] = series;
+  if (first === undefined || !isInVain(series) || sent.length < TRIES_MIN) return undefined;
+  const servers = serverGroupsOf(run).find((each) => each.includes(first.last.to)) ?? [];
+  const group = servers.map((node) => ({ node, ...run.statusAt(node, Number.POSITIVE_INFINITY) }));
+  const term = Math.max(...group.map(({ role }) => role?.term ?? 0));
+  const leader = group.find(({ isUp, isCutOff, role }) => isUp && !isCutOff && role?.isLeader && role.term === term);
+  return sent.some(({ to }) => to === leader?.node) ? undefined : leader?.node;
 }
 
 /** `Put to server 1 got ErrWrongGroup (40 times); Put to server 2 was lost (3 times)`. */

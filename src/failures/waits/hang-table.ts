@@ -3,7 +3,6 @@ import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-recor
 import type { Question } from '../obligations/question.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { showOperation } from '../record/describe-step.ts';
-import { groupOf } from '../record/raft-calls.ts';
 import { groupName } from '../record/requests.ts';
 import type { Row } from '../record/row.ts';
 import { timeOf } from '../record/row.ts';
@@ -13,12 +12,10 @@ import { onlyAsks, serverGroupsOf } from '../store/shard-groups.ts';
 import { shardStateOf, shardVariablesOf } from '../store/shard-states.ts';
 import type { Trail } from '../trail/trail.ts';
 import { serverWaits } from './call-waits.ts';
-import { announcedIn, describeSeries } from './exchange.ts';
+import { announcedIn, describeSeries, untriedLeader } from './exchange.ts';
 import { lastEventOf, lastFault, type Series, type Wait } from './wait.ts';
 
 const OTHERS_MAX = 2;
-/** With so many RPCs, a clerk could have been round all its servers. */
-const TRIES_MIN = 10;
 const END = Number.POSITIVE_INFINITY;
 
 type Fault = NonNullable<Question['faultsInForce']>[number];
@@ -52,7 +49,7 @@ export function hangTableOf({ run, code, question, key, marks }: Trail, waits: r
   const faults = describeFaults(inForce, [step.node, ...series.map(({ last }) => last.to)]);
   const rows = [
     ...series.map(ofSeries),
-    ...untriedLeader(run, step, series),
+    ...untriedLeaderRow(run, step, series),
     ...(faults === '' ? [] : [{ event: lastFault(run) || step.event, node: null, text: faults }]),
     ...answering.map(ofServer),
     ...(code ? otherGroups(run, code, series) : []).map(ofServer),
@@ -64,17 +61,10 @@ export function hangTableOf({ run, code, question, key, marks }: Trail, waits: r
   return { title, rows: rows.slice(-TABLE_ROWS_MAX), isOfEnd: true, showsFailure: isNamed };
 }
 
-/** The leader of the latest term, if a client keeps calling its group in vain, and has not tried it since that call began. */
-function untriedLeader(run: RecordedRun, { node, event }: RecordedStep, series: readonly Series[]): Row[] {
-  const [first] = series;
-  if (first === undefined || !series.every(({ end }) => end === 'lost' || end === 'redirected')) return [];
-  const group = groupOf(run, first.last.to).map((server) => ({ server, ...run.statusAt(server, END) }));
-  const term = Math.max(...group.map(({ role }) => role?.term ?? 0));
-  const leader = group.find(
-    ({ isUp, isCutOff, role }) => isUp && !isCutOff && role?.isLeader && role.term === term,
-  )?.server;
+function untriedLeaderRow(run: RecordedRun, { node, event }: RecordedStep, series: readonly Series[]): Row[] {
   const sent = run.record.messages.filter((each) => each.from === node && each.sent >= event);
-  if (leader === undefined || sent.length < TRIES_MIN || sent.some(({ to }) => to === leader)) return [];
+  const [[first], leader] = [series, untriedLeader(run, series, sent)];
+  if (first === undefined || leader === undefined) return [];
   return [{ event: first.last.sent, node, text: `has not tried ${run.name(leader)}, which leads` }];
 }
 

@@ -12,14 +12,12 @@ import { configurationIn, groupLabel, onlyAsks, serverGroupsOf } from '../store/
 import { shardVariablesOf } from '../store/shard-states.ts';
 import { type Holding, holdingsOf } from '../trail/holdings.ts';
 import { isSharded, marksOf } from '../trail/trail.ts';
-import { describeSeries, endOf, lastEnded, seriesOf, showRequest } from './exchange.ts';
+import { describeSeries, endOf, lastEnded, seriesOf, showRequest, untriedLeader } from './exchange.ts';
 import { eventBeforeEnd, type Wait } from './wait.ts';
 
 const END = Number.POSITIVE_INFINITY;
 /** A group that still tries to move a shard sends a request within this time. */
 const RETRY_MS = 3_000;
-/** Fewer failures in a row belong to every change of leader. */
-const TIMES_MIN = 10;
 
 /** A shard that a server keeps refusing to serve. */
 interface Move {
@@ -120,11 +118,8 @@ function askedInVain({ run, requests }: Move): Wait | undefined {
     groupsOf(recent, ({ from, to }) => `${from} ${groupName(run, to)}`),
     (own) => {
       const series = seriesOf(run, own);
-      const group = serverGroupsOf(run).find((servers) => servers.includes(own[0].to)) ?? [];
-      const leader = group.find((node) => run.statusAt(node, END).role?.isLeader);
-      const isInVain = series.every(({ end }) => end === 'lost' || end === 'redirected');
-      if (series[0] === undefined || leader === undefined || !isInVain || own.length < TIMES_MIN) return undefined;
-      if (own.some(({ to }) => to === leader)) return undefined;
+      const leader = untriedLeader(run, series, own);
+      if (series[0] === undefined || leader === undefined) return undefined;
       const text = `does not try ${run.name(leader)}, which leads: ${describeSeries(run, series)}`;
       return { node: own[0].from, text, criteria: [], sends: lastEnded(series[0]) };
     },
