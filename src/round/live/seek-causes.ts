@@ -1,7 +1,7 @@
 import type { Explainer } from '../../failures/root-cause/explainer.ts';
 import type { RunContext } from '../../report/document.ts';
 import { withFinds } from '../../runner/execution/search/finds.ts';
-import { explainFirst } from '../explain-results.ts';
+import { BriefExplanation } from '../brief-explanation.ts';
 import { wantsExplanation } from '../explain-round.ts';
 import type { LabBuild } from './lab-build.ts';
 import { hasFailed, isCurrent, type ResultGrid, resultOfSlot, type Slot } from './result-grid.ts';
@@ -36,7 +36,8 @@ export async function seekCauses(
   // A search's find is shrunk. A run that `withFinds` leaves out keeps its square.
   const marked = new Map(withFinds(ran.map(({ result }) => result)).map((each) => [each.plannedRun, each]));
   const results = ran.map(({ result }) => marked.get(result.plannedRun) ?? result);
-  const explained = await explainFirst(results, explainer, context)
+  const explained = await new BriefExplanation(results, explainer, context)
+    .finish()
     .catch(() => results)
     .finally(() => explainer.close());
   if (explainer.options.signal?.aborted) return;
