@@ -88,10 +88,7 @@ export const pause: FaultKind<Pause> = {
       if (node.isAlive) node.deferred ??= [];
       return;
     }
-    const { deferred = [] } = node;
-    // On an ordered channel, a message that is due at this instant must not overtake them.
-    if (world.network.isOrdered) world.scheduler.rescheduleFirst(deferred);
-    else for (const event of deferred) world.scheduler.reschedule(event);
+    world.scheduler.rescheduleInOrder(node.deferred ?? []);
     node.deferred = undefined;
   },
 };
