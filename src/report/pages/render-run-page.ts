@@ -116,7 +116,8 @@ function plainVerdict({ answer, failure }: RunPageData): Markup | undefined {
     const figure = answer.figure.length === 0 ? undefined : html`<pre>${answer.figure.join('\n')}</pre>`;
     return html`<p>${answer.premise.join(': ')}</p><p>Answer: ${answer.seen}</p>${figure}`;
   }
-  return failure === null ? undefined : html`<p>Expected: ${failure.expected}</p><p>Actual: ${failure.actual}</p>`;
+  if (!failure?.expected && !failure?.actual) return undefined;
+  return html`<p>Expected: ${failure.expected}</p><p>Actual: ${failure.actual}</p>`;
 }
 
 export function quotedOnPage(code: ShownCode | undefined): QuotedOnPage {

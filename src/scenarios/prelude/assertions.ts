@@ -18,9 +18,7 @@ export function isAssertion(error: unknown): error is AssertionError {
 /** A generated message has several lines, and repeats the values. */
 export function assertionDetails(error: AssertionError): Omit<Complaint, 'hint' | 'line'> {
   const { generatedMessage, message, operator, expected, actual } = error;
-  // That the condition of `assert.ok` is not true says nothing beyond the assertion's words and line.
-  const isCondition = operator === '==' && expected === true && (actual ?? false) === false;
-  const hasValues = operator !== 'fail' && !isCondition;
+  const hasValues = operator !== 'fail';
   const negation = /^(not|doesNot|!)/.test(operator) ? 'not ' : '';
   const whole = (value: unknown) => (value instanceof Promise ? showValue(value) : library().inspect(value, UNCUT));
   const [wanted, got] = shortenPair(whole(expected), whole(actual), VALUE_CHARS_MAX);
