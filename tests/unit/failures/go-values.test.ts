@@ -14,7 +14,7 @@ test('texts of a program in TypeScript stay as they are', () => {
 
 test.each([
   ['01 0000000000000000 00000000 ffff', 'zero time'],
-  ['01 0000000ed96ebf81 0bebc359 ffff', 'at 1200 ms'],
+  ['01 0000000ed96ebf81 0bebc359 ffff', 'at 1200.000345 ms'],
 ])('the bytes %s of a time.Time are shown as %s', (hex, shown) => {
   const bytes = Buffer.from(hex.replaceAll(' ', ''), 'hex').toString('latin1');
   expect(readJson(`"${packedBytes(bytes)}"`)).toBe(shown);

@@ -1,4 +1,4 @@
-import { showNs, showWallTime } from '../../../../base/go-time.ts';
+import { showWallTime } from '../../../../base/go-time.ts';
 import {
   type Compound,
   quoted,
@@ -337,6 +337,10 @@ export function showChannel(queued: number, isClosed: boolean): string {
 function showTime(view: DataView, at: number): string {
   const [wall, rest] = [view.getBigUint64(at, true), view.getBigInt64(at + 8, true)];
   return wall >> 63n === 1n ? `at ${showNs(rest)}` : showWallTime(rest, wall);
+}
+
+function showNs(ns: bigint): string {
+  return `${Math.round(Number(ns) / 1_000) / 1_000} ms`;
 }
 
 /** The fewest digits that name the number, as Go prints it. */
