@@ -12,7 +12,7 @@ import { DIGESTS } from '../stored-digests.ts';
 type Releases = Readonly<Record<number, string>>;
 
 /** Edition → the hash of its marking. A release adds its row, and no row ever changes. */
-const RELEASED: Releases = { 12: '008a1ac313d702fa', 13: '25b406f4c8be4847' };
+const RELEASED: Releases = { 12: '008a1ac313d702fa', 13: '25b406f4c8be4847', 14: '17738dabfdf65364' };
 
 /** What decides the runs and the marks, without the wording. */
 function todaysMarking() {
