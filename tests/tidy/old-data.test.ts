@@ -14,6 +14,7 @@ test('the fixture of a release never changes', () => {
     [
       "2ed78fb8: 1c3f9ad933a284fb549b403bc62acb5b",
       "382a837b: f5233d4d20d8f66c04be473cfaeb81e9",
+      "3e33f034: 6f6878a7b6b304054b8d71df805367de",
       "40df7da: 25a05ce7d6feeef2a26d9472721960da",
       "4d8786f9: aa2bd24c26a6dbfe5f97a079bfb6c79b",
       "691d7c12: 712c3ead4d1f4233fc6e88a6402b728d",

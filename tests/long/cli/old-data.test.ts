@@ -72,6 +72,7 @@ describe.each([
   ['0.11.0', '96e7d113'],
   ['0.12.0', '2ed78fb8'],
   ['0.13.0', 'ff676368'],
+  ['0.14.0', '3e33f034'],
 ])('%s at %s', (release, commit) => {
   test('its term has the same grades when it is reported again', async () => {
     const grades = () => readFileSync(join(folderAt(commit), 'term', 'grades.csv'), 'utf8');
@@ -103,10 +104,11 @@ test.each([
   ...['4d8786f9', '9ea96489', '96e7d113'].map((commit) => `${commit}/scenarios`),
   '2ed78fb8/own-lab',
   'ff676368/own-lab',
+  '3e33f034/own-lab',
 ])('a class with the staff’s tests, %s, has the same grades when it is reported again', async (cwd) => {
   const grades = () => readFileSync(join(folderAt(cwd), 'run', 'grades.csv'), 'utf8');
   const before = grades();
-  expect(await run(cwd, 'report', 'run')).toMatch(/^0: .*the class, with [23] pages of submissions/);
+  expect(await run(cwd, 'report', 'run')).toMatch(/^0: .*the class, with [234] pages of submissions/);
   expect(grades()).toBe(before);
 });
 
@@ -128,6 +130,7 @@ test.each([
   '96e7d113',
   '2ed78fb8',
   'ff676368',
+  '3e33f034',
 ])('the commands, options and choices of %s are still there, or the changelog has the upgrade step', (version) => {
   const lines = readFileSync(join(folderAt(version), 'surface.txt'), 'utf8').match(/^labs .*/gm) ?? [];
   expect(lines.length).toBeGreaterThan(250);
