@@ -63,7 +63,11 @@ describe('a submission that cannot be loaded is bad input: exit 2', () => {
     const runs = reportedRuns({ stdout: readFileSync(path, 'utf8'), stderr });
     expect(runs.map(({ status }) => status)).toEqual(['failed', 'build-error', 'build-error']);
     expect(stdout.match(/does not build.*fails 2 tests/g)).toHaveLength(1);
-    expect((await labs([...args, '--reporter', 'list'])).stdout.match(/Unexpected ";"/g)).toHaveLength(1);
+    const list = await labs([...args, '--reporter', 'list']);
+    expect(list.stdout.match(/^.*Unexpected ";"/gm)).toEqual([
+      expect.stringContaining('error: the submission does not build'),
+      expect.stringMatching(/^ {2}details /),
+    ]);
   });
 
   it('names the export that is missing, also in a file without any', async () => {
