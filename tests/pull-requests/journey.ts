@@ -96,7 +96,8 @@ export function journey({
       env: { ...process.env, PATH: `${folderWithLabs()}:${process.env.PATH}` },
       encoding: 'utf8',
     });
-    expect(reportedRuns(home)).toMatchObject([{ status: failed?.status, digest: failed?.digest }]);
+    // A replay does not ask plain Go, so it fails even if a busy machine has left the job's run without a verdict.
+    expect(reportedRuns(home)).toMatchObject([{ status: 'failed', digest: failed?.digest }]);
   });
 
   it('a newly finished part is tested, and a broken lab that is not required is not', () => {
