@@ -20,11 +20,14 @@ export function groupByError<Each extends Failing>(all: readonly Each[]): [Each,
   const kinds = kindsAmong(all);
   const looksOf = (each: Failing) => JSON.stringify([kinds.get(kindOf(each)), crashLineOf(each)]);
   const places = new Map(
-    [...groupBy(all, looksOf)].map(([looks, alike]) => [looks, new Set(alike.flatMap((each) => placeOf(each) ?? []))]),
+    [...groupBy(all, looksOf)].map(([looks, alike]) => [
+      looks,
+      new Set(alike.flatMap((each) => finalPlaceOf(each) ?? [])),
+    ]),
   );
   return groupsOf(all, (each) => {
     const [only, other] = places.get(looksOf(each)) ?? [];
-    const place = placeOf(each) ?? (other === undefined ? only : undefined);
+    const place = finalPlaceOf(each) ?? (other === undefined ? only : undefined) ?? placeOf(each);
     return JSON.stringify([kinds.get(kindOf(each)), place ?? crashLineOf(each)]);
   });
 }
@@ -75,6 +78,12 @@ function kindOf({ failure, run }: Failing): string {
 function placeOf({ failure }: Failing): string | undefined {
   const { place } = failure.rootCause ?? {};
   return place && !isRace(failure) ? `${place.file}:${place.line}` : undefined;
+}
+
+/** A crash takes a place from its stack, but an examination may move that, for example to the line that awaits a rejected promise. */
+function finalPlaceOf(each: Failing): string | undefined {
+  const { kind, rootCause } = each.failure;
+  return kind === 'crash' && !rootCause?.isExamined ? undefined : placeOf(each);
 }
 
 /** A crash has the innermost line of its stack, even if nobody has read the source. */

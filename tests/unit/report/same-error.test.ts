@@ -3,6 +3,7 @@ import { groupByError } from '../../../src/report/same-error.ts';
 import { NO_DATA_RACE } from '../../../src/testkit/lab-test/data-races.ts';
 
 const at = (line: number) => ({ rootCause: { keys: [], lines: [], place: { file: 'raft.go', line, column: 1 } } });
+const examinedAt = (line: number) => ({ rootCause: { ...at(line).rootCause, isExamined: true } });
 const seen = { kind: 'safety', rule: 'raft.agreement', observed: 'entries-differ', message: 'index 2', stack: [] };
 const crash = (...lines: number[]) => ({
   kind: 'crash',
@@ -58,6 +59,12 @@ test.each([
     [[0, 1]],
   ],
   ['crashes at two lines', [{ ...crash(7), ...at(7) }, crash(8)], [[0], [1]]],
+  ['one crash, once examined', [examinedAt(20), at(7), at(7)].map((cause) => ({ ...crash(7), ...cause })), [[0, 1, 2]]],
+  [
+    'one crash, examined with two results',
+    [examinedAt(20), examinedAt(7), at(7)].map((cause) => ({ ...crash(7), ...cause })),
+    [[0], [1, 2]],
+  ],
   [
     'crashes in two helpers of one line',
     [
