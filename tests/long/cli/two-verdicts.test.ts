@@ -113,7 +113,7 @@ describe('the course’s verdict', () => {
     const { stdout } = await labs(['test', '2A/initial-election', '--jobs', '1', '--submission', silent]);
     expect(stdout).toMatch(/– the course’s tests: 1 of 1 pass, .*; 1 passed only by luck\n/);
     const [, replay] = /2A\/initial-election passed by luck: .* of \d+ more seeds\n +replay +labs (.*)/.exec(stdout);
-    expect((await labs(replay.split(' '))).stdout).toContain('The course’s tests: 0 of 1.');
+    expect((await labs(replay.split(' '))).stdout).toContain('✗ the course’s tests: 0 of 1 pass');
     const strict = await labs(['test', '2A/initial-election', '--jobs', '1', '--submission', silent, '--strict']);
     expect(strict.stdout).toMatch(/passed by luck: .*\n +replay .* --submission \S+ --suite course --no-strict\n/);
   });

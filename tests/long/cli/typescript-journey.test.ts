@@ -15,7 +15,7 @@ const fixture = (name) => readFileSync(packagePath('tests', 'fixtures', 'first-a
 const MISTAKES = [
   // The last edit moves this line.
   [
-    /^raft.ts:(68|71):\d+: error: .*unhandled rejection[\s\S]*await sleep/m,
+    /^(1: )?raft.ts:(68|71):\d+: error: .*unhandled rejection[\s\S]*await sleep/m,
     '{ signal });',
     '{ signal }).catch(() => {});',
   ],
