@@ -46,15 +46,18 @@ export function ofKeyEvent(traced: Traced): Passage[] {
   const isOfActor = (each: Execution) => isOwn(each) && actors.includes(sources.trace.goroutineAt(each));
   const seen = delivery && sides.length > 0 ? subjectOf(delivery) : undefined;
   const home = keyEvent && decidingFunction(sources, keyEvent, guess?.execution?.stmt);
-  const ranked = subjectOfStep(({ stmt }) => stmt.func === home) ?? subjectOfStep(isOfActor) ?? guess;
+  // The event's sentence must not introduce the line of a goroutine that it is not about.
+  const isOfOther = guess?.execution !== undefined && actors.length > 0 && !isOfActor(guess.execution);
+  const ranked =
+    subjectOfStep(({ stmt }) => stmt.func === home) ??
+    subjectOfStep(isOfActor) ??
+    (isOfOther ? lastActIn(sources.trace, event, isOfActor) : guess);
   const subject = seen ?? (home || keyEvent?.unassigned ? ranked : toldBy(sources.trace, ranked));
   if (subject?.execution === undefined) return [];
   const lead = keyEvent && sentenceOf(run, keyEvent);
   const own: Passage = { lead, subjects: [subject], context: messageBefore(run, subject.execution), isGuess: !seen };
   const others: Passage[] =
-    guess?.execution && !seen && actors.length > 0 && !isOfActor(guess.execution)
-      ? [{ lead: 'Another goroutine runs in the same step', subjects: [guess], isGuess: true }]
-      : [];
+    isOfOther && !seen ? [{ lead: 'Another goroutine runs in the same step', subjects: [guess], isGuess: true }] : [];
   return [own, ...sides, ...others, ...behind(traced, subject.execution)];
 }
 

@@ -38,6 +38,6 @@ test.skipIf(!hasGo())('a heartbeat that waits for the last reply of its follower
     ],
   });
   expect(report).toMatch(
-    /leads, but sends server \d nothing.*comes from:\n +\S*replication\.go:.*│ +rf\.appendEntries\(peer, args/s,
+    /leads, but sends server \d nothing.*:\n +\S*replication\.go:\d+, in sendHeartbeats\n(.*(│|\.\.\.).*\n)*.*│ +rf\.appendEntries\(peer, args/,
   );
 });
