@@ -141,7 +141,10 @@ test.each([
   const type = terminalIn(buggyReference(repliesAfter(ms)));
   const { said, recorded } = await type('explain 3A/speed@1v9');
   expect(said.text).toMatch(
-    new RegExp(`replies only ${ms} ms after.*setTimeout\\(go[^\\n]*waits here.*${verdict}.*next heartbeat`, 's'),
+    new RegExp(
+      `^error: ${verdict}.*replies only ${ms} ms after.*setTimeout\\(go[^\\n]*waits here.*next heartbeat`,
+      's',
+    ),
   );
   expect(recorded).toHaveLength(1);
   expect(recorded[0].bounds.events).toBeLessThan(2_000);

@@ -115,13 +115,14 @@ describe.skipIf(!hasGo()).each(MACHINES)('the explanation of a handout’s own t
 
         The last output:
           1,500.1 ms  counted 1
-
         The code:
           council/council_test.go:57 (a guess)
           56 │ func TestRaceAlone(t *testing.T) {
           57 │   go func() { count++ }()
           58 │   time.Sleep(1500 * time.Millisecond)
           59 │   fmt.Print("counted ")
+          60 │   fmt.Println(count)
+          61 │ }
 
           details   the code also has a data race on count: one goroutine writes count without a lock, and another one reads it without a lock
           where     at council.TestNoRaft (council/council_test.go:65)

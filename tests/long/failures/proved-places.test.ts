@@ -85,8 +85,8 @@ test('a snapshot that takes a service back is told as such, and the service’s 
   ];
   const run = new RecordedRun({ nodes: [{ name: 'server 0' }], steps, texts: ['{}'], messages: [] });
   const text =
-    'server 0 installs a snapshot up to index 4, although it has applied index 5; its replicated counter ends at 4 instead of 5';
-  expect(wrongRestore(run, steps[1], { count: 4, due: 5 })).toMatchObject([{ role: 'mistake', text }]);
+    'installs a snapshot up to index 4, although it has applied index 5; its replicated counter ends at 4 instead of 5';
+  expect(wrongRestore(run, steps[1], { count: 4, due: 5 })).toMatchObject([{ role: 'mistake', node: 0, text }]);
 });
 
 test('a map in a command is not shown as a text', () => {

@@ -43,7 +43,7 @@ describe.skipIf(!hasGo() || whyNoNativeMachine())('where goroutines wait', () =>
     });
     const { stdout } = await labs(['test', 'TestBasic4B', '--course', 'handout', ...ONE_RUN], { cwd });
     expect(stdout).toMatch(/^client \d’s Put\(.*, still waiting at .*\n.*Put to server \d arrived, but got no reply$/m);
-    expect(stdout).toMatch(/rsm\.go:\d+, in Submit .*: server \d has not replied to Put.*│ +select \{ +→ waits/s);
+    expect(stdout).toMatch(/rsm\.go:\d+, in Submit: server \d has not replied to Put.*│ +select \{ +→ waits/s);
     expect(stdout).not.toMatch(/(raft|election|replication)\.go/);
   });
 

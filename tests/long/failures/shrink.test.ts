@@ -24,7 +24,7 @@ test('Figure 8 shrinks to its partitions, and the file shows the same failure', 
   expect(replayed.exitCode).toBe(1);
   const messageOf = (text: string) => /servers disagree about index \d+: .*$/m.exec(text)?.[0].split(', at')[0];
   expect(messageOf(replayed.stdout)).toBe(messageOf(shrunk.stdout));
-  expect(replayed.stdout).toContain(`replay    labs replay ${file} --submission`);
+  expect(replayed.stdout).toContain(`next: labs explain ${file} --submission`);
 
   const explained = await labs(['explain', file, '--all', ...options], { cwd });
   expect(explained.exitCode).toBe(1);
