@@ -90,7 +90,7 @@ describe.skipIf(!hasGo())('code that works with go test works here', () => {
 });
 
 test.skipIf(!hasGo())(
-  'the strategy goroutines gives a sender its turn before the receiver, which the usual order never does',
+  'the strategy goroutines gives a receiver its turn before the sender, which the usual order never does',
   async () => {
     const src = changedReference({
       'raft/race.go': `package raft
@@ -101,8 +101,8 @@ func init() {
 		go func() { close(ready); <-wake; isSeen = true }()
 		<-ready
 		wake <- true
-		if !isSeen {
-			panic("the sender was first")
+		if isSeen {
+			panic("the receiver was first")
 		}
 	}
 }
@@ -111,7 +111,7 @@ func init() {
     expect((await resultIn(src, TEST)).status).toBe('passed');
     const command = [packagePath('bin', 'labs.js'), 'replay', `${TEST}@1~goroutines.1`];
     expect(spawnSync(process.execPath, command, { cwd: src, encoding: 'utf8' }).stdout).toContain(
-      'the sender was first',
+      'the receiver was first',
     );
   },
 );

@@ -71,9 +71,9 @@ describe.runIf(MACHINES.includes('native'))('after an edit', () => {
     ['an error that only the compiler finds', 'func unused()', /server\.go:\d+:\d+: missing function body/],
     ['a name that the tests have, too', 'func TestSeen() {}', /TestSeen redeclared/],
   ])('with %s in code that nothing reaches, the build fails', async (_, code, message) => {
-    module.change({ 'kv/server.go': ['size)\n}\n', `size)\n}\n${code}`] });
+    module.change({ 'kv/server.go': ['size)\n}\n', `size)\n}\n${code}\n`] });
     const { stdout, stderr, calls } = await module.labs(...GO_TEST, '-run', 'None');
-    module.change({ 'kv/server.go': [code, ''] });
+    module.change({ 'kv/server.go': [`${code}\n`, ''] });
     expect(stdout).toContain('[build failed]');
     expect(stderr).toMatch(message);
     expect(calls).not.toContain('link');
