@@ -45,7 +45,7 @@ describe.skipIf(!hasChromium('printed pages'))('printed from a wide window', () 
     return { page, stdout, texts, sheets: pdf.toString('latin1').match(/\/Type \/Page\b/g)?.length };
   }
 
-  test('each slide is a sheet with its figure and the legend, and the figure stays on the last step', async () => {
+  test('each slide is a sheet with its figure and the legend, and on a screen only two pictures displace the figure', async () => {
     const { page, texts, sheets } = await print(['lecture', '7', '--slides'], 'pre, .scene, footer, .legend mark');
     const figures = questionsOf('7').flatMap(({ questions }) =>
       questions.flatMap(({ figure }) => figure?.join('\n') ?? []),
@@ -54,8 +54,14 @@ describe.skipIf(!hasChromium('printed pages'))('printed from a wide window', () 
     expect(texts).toEqual(expect.arrayContaining([...figures, 'the deciding step']));
     // The contents take one sheet or two.
     expect([1, 2]).toContain((sheets ?? 0) - (await page.locator('.slide').count()));
-    await page.evaluate(`location.hash = document.querySelector('.slide:has(pre)').id + ':2'`);
-    await page.locator('[data-step="2"] pre:visible').waitFor();
+    for (const [slide, isShown] of [
+      ['.slide.plain', true],
+      ['.slide:not(.plain)', false],
+    ]) {
+      await page.evaluate(`location.hash = document.querySelector('${slide}:has(pre)').id + ':2'`);
+      await page.locator(`${slide}[data-step="2"]:visible`).waitFor();
+      expect(await page.locator('pre:visible').count(), slide).toBe(Number(isShown));
+    }
   });
 
   test('a comparison has its whole charts and table, with the figures of the terminal', async () => {
