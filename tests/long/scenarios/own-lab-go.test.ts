@@ -14,7 +14,21 @@ import { inFolder, LAB_FOR_BOTH, PUBLIC_FILES, STAFF_FILES, tally, tallyInGo } f
 import { openUi } from '../../ui/start-ui.ts';
 
 const FORGETFUL = tallyInGo('');
-const STUBS = tallyInGo('panic("not implemented")');
+const STUBS = {
+  ...FORGETFUL,
+  'tally/tally.go': `package tally
+
+import "course/lab"
+
+type Server struct{}
+
+func MakeServer(env lab.Env) *Server { return &Server{} }
+
+func (s *Server) Add(amount int) int { panic("not implemented") }
+
+func (s *Server) State() int { return 0 }
+`,
+};
 const COURSE = {
   ...STAFF_FILES,
   'lab/lab.ts': LAB_FOR_BOTH,
