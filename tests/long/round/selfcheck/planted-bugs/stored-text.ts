@@ -48,7 +48,9 @@ export function storedExplanation(full): string {
   const story = storyOf(failure, full, { folder });
   const hinted = { ...run, failure: { ...failure, ...story.advice } };
   const hints = hintsFor({ plannedRun, run: hinted }, [], workspace.config);
-  const rows = formatExplanation({ failure, hints }, story, { rows: 38, columns: 100 });
+  // As above, the folder's path must not decide where rows break.
+  const stack = failure.stack.replaceAll(`${folder}/`, '');
+  const rows = formatExplanation({ failure: { ...failure, stack }, hints }, story, { rows: 38, columns: 100 });
   return stripVTControlCharacters([...rows, ''].join('\n')).replaceAll(`${folder}/`, '');
 }
 
