@@ -108,7 +108,8 @@ test.each([
 ])('a class with the staff’s tests, %s, has the same grades when it is reported again', async (cwd) => {
   const grades = () => readFileSync(join(folderAt(cwd), 'run', 'grades.csv'), 'utf8');
   const before = grades();
-  expect(await run(cwd, 'report', 'run')).toMatch(/^0: .*the class, with [234] pages of submissions/);
+  const pages = cwd === '3e33f034/own-lab' ? '4' : '[23]';
+  expect(await run(cwd, 'report', 'run')).toMatch(new RegExp(`^0: .*the class, with ${pages} pages of submissions`));
   expect(grades()).toBe(before);
 });
 
