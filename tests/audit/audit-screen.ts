@@ -39,13 +39,15 @@ export async function auditScreen(folder: string, ...words: string[]) {
     const own = prints.filter(
       (each) => each.claim === claim && each.who === (claim.who ?? each.who) && each.atMs <= claim.atMs + 0.55,
     );
-    const latest = own.filter(({ atMs }) => atMs === own.at(-1).atMs);
+    // A history rounds its times, and a handler may run the same line later in that millisecond.
+    const latest = own.filter(({ atMs }) => (claim.namesWrite ? atMs >= claim.atMs - 0.55 : atMs === own.at(-1).atMs));
     const texts = claim.values.map((_, place) => latest.filter((each) => each.place === place).map(({ text }) => text));
     const rounds = texts[0].map((_, round) => claim.values.every(({ value }, at) => agrees(value, texts[at][round])));
     return { claim, texts, rounds: claim.threw ? rounds.slice(-1) : rounds };
   });
-  // Values of one round among several are right only if some line of the excerpt tells which round is meant.
-  const isAnchored = ({ excerpt }: Claim) =>
+  // Values of one round among several are right only if the excerpt's sentence or one of its lines tells which round is meant.
+  const isAnchored = ({ excerpt, namesWrite }: Claim) =>
+    namesWrite ||
     results.some(({ claim, rounds }) => (claim.threw || claim.excerpt === excerpt) && !rounds.includes(false));
   const wrong = results
     .filter(({ claim, rounds }) => !rounds.includes(true) || !isAnchored(claim))

@@ -9,6 +9,8 @@ export interface Claim {
   /** Undefined below a history, whose rows name groups. */
   who: string | undefined;
   atMs: number;
+  /** True if a sentence says which write the excerpt is about. */
+  namesWrite?: boolean;
   values: { expression: string; value: string; isAfter: boolean }[];
 }
 
@@ -16,11 +18,12 @@ export interface Claim {
 export function claimsOn(screen: string): Claim[] {
   const lines = [];
   const excerpts = [];
+  const execution = executionOn(screen);
   for (const row of screen.split('\n')) {
     const [, file] = /^(\S+):\d+:\d+: error/.exec(row) ?? /^ {0,2}(\S+\.(?:go|ts)):\d+(?:,|: | \(|$)/.exec(row) ?? [];
     const [, who, time] = /^ {2}on (.+?) at ([\d,]*\d) ms/.exec(row) ?? [];
     const [, mark, number, text] = /^([> ]) +(\d*) [│┆] (.*)/.exec(row) ?? [];
-    if (file) excerpts.push({ ...excerpts.at(-1), file });
+    if (file) excerpts.push({ ...(excerpts.at(-1) ?? execution), file });
     if (who) Object.assign(excerpts.at(-1), { who, atMs: Number(time.replaceAll(',', '')) });
     const [, changed] = (file && /\bat ([\d,]*\d) ms/.exec(row.replace(/error: .*/, ''))) || [];
     if (changed) Object.assign(excerpts.at(-1), { who: undefined, atMs: Number(changed.replaceAll(',', '')) });
@@ -31,6 +34,14 @@ export function claimsOn(screen: string): Claim[] {
   return lines
     .map(({ rows, ...line }) => ({ ...excerpts[line.excerpt], ...line, values: listIn(rows).flatMap(valuesIn) }))
     .filter(({ values }) => values.length > 0);
+}
+
+/** The excerpt of a write's execution has no time. Its sentence names the server, and the key's history says when. */
+function executionOn(screen: string): Pick<Claim, 'who' | 'atMs' | 'namesWrite'> | undefined {
+  const [, who, value] = /^(server \d+) executes .*, ("[^"]*")\)/m.exec(screen) ?? [];
+  const rows = [...screen.matchAll(/^ {2}#\d+ +([\d,]+) ms (.+?) +applies \w+\(("[^"]*")\)/gm)];
+  const last = rows.findLast((row) => row[2] === who && row[3] === value);
+  return last && { who, atMs: Number(last[1].replaceAll(',', '')), namesWrite: true };
 }
 
 /** The phrases beside a line and below it, such as `term = 3`. */
