@@ -75,13 +75,6 @@ export function asValue(variable: Variable): Value {
   };
 }
 
-/** A text that is equal for equal values. The order of a struct's fields depends on what its variable has held before. */
-export function contentOf({ text, parts }: Variable): string {
-  if (parts === undefined) return JSON.stringify(text);
-  const contents = [...parts].map(([segment, part]) => `${JSON.stringify(segment)}:${contentOf(part)}`);
-  return `${text}{${contents.sort()}}`;
-}
-
 /** Structs up to this depth are shown field by field. */
 const OPENED_DEPTH = 4;
 

@@ -1,4 +1,5 @@
 import { uniqueBy } from '../../base/group-by.ts';
+import { areEqual } from '../../harness/nodes/variables/value.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { hasAllChanges } from '../record/completeness.ts';
 import { attemptsOf, groupName } from '../record/requests.ts';
@@ -109,7 +110,5 @@ function isStoredTwice(write: Write, writes: readonly Write[], changes: readonly
   if (first === undefined || again === undefined || writes.some((each) => each !== write && isAlike(each)))
     return false;
   const between = changes.slice(changes.indexOf(first), changes.indexOf(again));
-  return (
-    !between.some(({ isRestore }) => isRestore) && between.some(({ whole }) => whole === JSON.stringify(again.old))
-  );
+  return !between.some(({ isRestore }) => isRestore) && between.some(({ value }) => areEqual(value, again.old));
 }

@@ -1,4 +1,5 @@
 import { uniqueBy } from '../../base/group-by.ts';
+import { contentOf } from '../../harness/nodes/variables/value.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { shapeOf } from '../own-code/variable.ts';
 import { type Attempts, groupName } from '../record/requests.ts';
@@ -134,7 +135,7 @@ function lossAfter(changes: readonly KeyChange[], store: KeyChange): KeyChange |
   // A value that has been handed over is rightly removed.
   const isLastCopy = ({ whole, old }: KeyChange) =>
     whole === undefined &&
-    written.has(JSON.stringify(old)) &&
+    written.has(old && contentOf(old)) &&
     !later.some((each) => !each.write && stringsIn(each.value)[0] === stringsIn(old)[0]);
   return later.find((each) => goesBack(each) || isOverwrite(each) || isLastCopy(each));
 }

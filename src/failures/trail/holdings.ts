@@ -1,6 +1,13 @@
 import { groupsOf } from '../../base/group-by.ts';
 import type { Change } from '../../harness/nodes/variables/changes.ts';
-import { segmentOf, showChange, showPath, type Value } from '../../harness/nodes/variables/value.ts';
+import {
+  areEqual,
+  contentOf,
+  segmentOf,
+  showChange,
+  showPath,
+  type Value,
+} from '../../harness/nodes/variables/value.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
@@ -74,8 +81,8 @@ export function holdingsOf(run: RecordedRun, code: ParsedCode, paths: readonly P
         const [path] = spellings;
         const [value] = spellings.flatMap((each) => variableAt(root, each) ?? []).map(asValue);
         const old = last[step.node]!.get(path);
-        const whole = value && JSON.stringify(value);
-        if (whole === JSON.stringify(old)) continue;
+        if (areEqual(old, value)) continue;
+        const whole = value && contentOf(value);
         const [before, after] = showChange(old, value, VALUE_CHARS);
         last[step.node]!.set(path, value);
         holdings.push({ step, path, site: changes.at(-1)?.[2] ?? -1, before, after, whole, old, value, isRestore });

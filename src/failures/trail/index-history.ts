@@ -1,4 +1,4 @@
-import { showPath, showValue } from '../../harness/nodes/variables/value.ts';
+import { areEqual, showPath, showValue } from '../../harness/nodes/variables/value.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { KeyEvent } from '../obligations/key-event.ts';
@@ -78,9 +78,10 @@ function changesOfEntry(run: RecordedRun, code: ParsedCode, index: number): Diff
     const before = held.get(node);
     held.set(node, entry && structuredClone(entry));
     const after = entry && showValue(asValue(entry), ENTRY_CHARS);
+    const isKept = entry && before && areEqual(asValue(before), asValue(entry));
     // The log may still have an entry whose command nobody has applied, or that is no plain value.
     const isUnknown = trimmed.has(node) && !entry && !holds(before, commands);
-    if (after === earlier?.after || isUnknown) return [];
+    if (after === earlier?.after || isKept || isUnknown) return [];
     const path = segment === undefined ? earlier!.path : [...log.path, segment];
     const site = (earlier?.after && cutterIn(code, step, log.path)) || (entry?.writer.site ?? changes[0]![2]);
     const change = { step, path, before: earlier?.after, after, site, isLoss: earlier?.after !== undefined && !isTrim };

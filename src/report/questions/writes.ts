@@ -13,7 +13,7 @@ import {
 import { isOfRaft } from '../../failures/source/is-of-raft.ts';
 import { constantNames } from '../../failures/store/constant-names.ts';
 import type { Change } from '../../harness/nodes/variables/changes.ts';
-import { segmentOf, showChange, showPath, type Value } from '../../harness/nodes/variables/value.ts';
+import { areEqual, segmentOf, showChange, showPath, type Value } from '../../harness/nodes/variables/value.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 
 /** A change with both of its values. Undefined: there was no such variable, or there is none now. */
@@ -62,7 +62,7 @@ export function writeOf(
   const [before, after] = [old && asValue(old), now && asValue(now)];
   // A new struct is followed by its fields.
   const isBlank = old === undefined && now?.text === 'struct' && now.parts?.size === 0 && place.step.told === 'boot';
-  return isBlank || JSON.stringify(before) === JSON.stringify(after) ? [] : [{ ...place, before, after }];
+  return isBlank || areEqual(before, after) ? [] : [{ ...place, before, after }];
 }
 
 export function writesIn(step: RecordedStep, { variables }: CodeOfRun): Write[] {

@@ -60,12 +60,26 @@ export function showValue(value: Value, chars: number = 60): string {
   return kind === 'list' ? `[${[...rest, ...texts.reverse()].join(', ')}]` : `{${[...texts, ...rest].join(', ')}}`;
 }
 
+/** A text that is equal for equal values. The order of a struct's fields depends on what its variable has held before. */
+export function contentOf(value: Value): string {
+  if (typeof value === 'string') return JSON.stringify(value);
+  const parts = value.items.map((item, index) => `${JSON.stringify(value.keys[index] ?? '')}:${contentOf(item)}`);
+  return `${value.kind}${value.unread ?? ''}{${value.kind === 'list' ? parts : parts.sort()}}`;
+}
+
+/** Undefined stands for a variable that does not exist. */
+export function areEqual(a: Value | undefined, b: Value | undefined): boolean {
+  if (typeof a !== 'object' || typeof b !== 'object') return a === b;
+  return a.items.length === b.items.length && contentOf(a) === contentOf(b);
+}
+
 /** A value before and after a change. If both would be shortened to the same text, each shows the first part that differs. */
 export function showChange(before: Value | undefined, after: Value | undefined, chars: number): (string | undefined)[] {
   const texts = [before, after].map((value) => (value === undefined ? undefined : showValue(value, chars)));
+  if (areEqual(before, after)) return [texts[1], texts[1]];
   if (before === undefined || after === undefined || texts[0] !== texts[1]) return texts;
   if (typeof before !== 'string' && typeof after !== 'string') return differingParts(before, after, chars) ?? texts;
-  if (typeof before !== 'string' || typeof after !== 'string' || before === after) return texts;
+  if (typeof before !== 'string' || typeof after !== 'string') return texts;
   return shortenPair(before, after, Math.max(LEAST_CHARS, chars));
 }
 

@@ -1,5 +1,5 @@
 import { mistake, seen } from '../../../../failures/obligations/key-event.ts';
-import { contentOf, variableAt } from '../../../../failures/own-code/variable.ts';
+import { asValue, variableAt } from '../../../../failures/own-code/variable.ts';
 import { answeredCalls, type RaftCall, raftCalls } from '../../../../failures/record/raft-calls.ts';
 import {
   hasSnapshots,
@@ -8,7 +8,7 @@ import {
   snapshotTakenIn,
   withVariables,
 } from '../../../../failures/trail/raft-variables.ts';
-import { showPath } from '../../../../harness/nodes/variables/value.ts';
+import { contentOf, showPath } from '../../../../harness/nodes/variables/value.ts';
 import type { Action } from '../../../lab-test/actions/action.ts';
 import { isSeenLeader, type RecordedRun } from '../../../lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../lab-test/observed-run/run-record.ts';
@@ -31,7 +31,7 @@ export function* droppedEntries(run: RecordedRun): Generator<Damage> {
     const before = ends.get(step.node);
     const last = (numberAt(variables, snapshotIndex) || 0) + list.parts.size - head;
     const entry = list.parts.get(`[${list.parts.size - 1}]`);
-    const end = entry && contentOf(entry);
+    const end = entry && contentOf(asValue(entry));
     ends.set(step.node, { last, end });
     if (step.told === 'boot' || before === undefined || !(last < before.last && end !== before.end)) continue;
     const loss = lossToSnapshot(run, step, { from: before.last, to: last, site: list.writer.site });

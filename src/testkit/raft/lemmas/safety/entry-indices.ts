@@ -1,17 +1,10 @@
 import type { KeyEvent } from '../../../../failures/obligations/key-event.ts';
 import { consequence, mistake, seen } from '../../../../failures/obligations/key-event.ts';
 import { stepsOf } from '../../../../failures/obligations/obligation.ts';
-import {
-  asValue,
-  contentOf,
-  overlaps,
-  type Path,
-  type Variable,
-  variableAt,
-} from '../../../../failures/own-code/variable.ts';
+import { asValue, overlaps, type Path, type Variable, variableAt } from '../../../../failures/own-code/variable.ts';
 import { entriesField, groupOf, type RaftCall, raftCalls } from '../../../../failures/record/raft-calls.ts';
 import { numberAt, raftVariables, withVariables } from '../../../../failures/trail/raft-variables.ts';
-import { showPath, showValue } from '../../../../harness/nodes/variables/value.ts';
+import { contentOf, showPath, showValue } from '../../../../harness/nodes/variables/value.ts';
 import type { Action } from '../../../lab-test/actions/action.ts';
 import type { RecordedRun } from '../../../lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../lab-test/observed-run/run-record.ts';
@@ -129,7 +122,7 @@ function firstMisplaced(run: RecordedRun, log: Path, shift: number): Misplaced |
       // The first element may represent the snapshot.
       if (position === 0 && (first === 0 || isUnknown)) continue;
       if (entry.writer.event !== event && !isTrim && !isUnknown) continue;
-      const key = `${group} ${contentOf(entry)}`;
+      const key = `${group} ${contentOf(asValue(entry))}`;
       const known = origins.get(key) ?? [];
       if (Number.isNaN(base) && known.length === 1 && (!mayAppend || entry.writer.event !== event))
         base = known[0]!.index - position;
