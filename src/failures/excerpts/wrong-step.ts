@@ -43,15 +43,16 @@ export function ofKeyEvent(traced: Traced): Passage[] {
     suspectIn(traced, event, isWanted) ?? (isAccused(keyEvent) ? lastActIn(sources.trace, event, isWanted) : undefined);
   const guess = subjectOfStep(isOwn);
   const actors = keyEvent ? goroutinesOf(sources.trace, keyEvent) : [];
-  const isOfActor = (each: Execution) => isOwn(each) && actors.includes(sources.trace.goroutineAt(each));
+  // The event's sentence must not introduce the line of a goroutine that it is not about.
+  const mayBeActor = (each: Execution) => actors.length === 0 || actors.includes(sources.trace.goroutineAt(each));
+  const isOfActor = (each: Execution) => isOwn(each) && mayBeActor(each);
+  const isOfOther = guess?.execution !== undefined && !mayBeActor(guess.execution);
   const seen = delivery && sides.length > 0 ? subjectOf(delivery) : undefined;
   const home = keyEvent && decidingFunction(sources, keyEvent, guess?.execution?.stmt);
-  // The event's sentence must not introduce the line of a goroutine that it is not about.
-  const isOfOther = guess?.execution !== undefined && actors.length > 0 && !isOfActor(guess.execution);
   const ranked =
-    subjectOfStep(({ stmt }) => stmt.func === home) ??
+    subjectOfStep((each) => each.stmt.func === home && mayBeActor(each)) ??
     subjectOfStep(isOfActor) ??
-    (isOfOther ? lastActIn(sources.trace, event, isOfActor) : guess);
+    (isOfOther ? lastActIn(sources.trace, event, isOfActor) : undefined);
   const subject = seen ?? (home || keyEvent?.unassigned ? ranked : toldBy(sources.trace, ranked));
   if (subject?.execution === undefined) return [];
   const lead = keyEvent && sentenceOf(run, keyEvent);
