@@ -188,6 +188,17 @@ test.for([
   expect(await play(body)).toMatchObject({ status: 'failed', failure: { cause: 'assertion', scenario: { line: 3 } } });
 });
 
+test.for([
+  ['assert.ok(false);', ''],
+  ['assert(undefined);', ''],
+  ['assert.strict(false);', ''],
+  ['assert.strict.ok(null);', ''],
+  ['assert.ok(0);', '0'],
+  ['assert.strict.equal(false, true);', 'false'],
+])('%s shows the actual value %j', async ([body, actual]) => {
+  expect((await play(body)).failure).toMatchObject({ cause: 'assertion', actual });
+});
+
 test('an assertion proves nothing in a run without the scenario’s faults', async () => {
   const body = '$.crash($.servers[0]); assert.ok(!$.servers[0].isRunning);';
   expect((await play(body)).status).toBe('passed');
