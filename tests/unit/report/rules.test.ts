@@ -66,6 +66,16 @@ it('json gives the document back, hostile texts and all', () => {
   expect(parsed('json')).toEqual(NASTY);
 });
 
+it.each([
+  [{ expected: 'a leader', actual: 'none' }, ['expected: ', 'actual: ']],
+  [{ expected: '', actual: 'none' }, ['actual: ']],
+  [{ expected: '', actual: '' }, []],
+])('an annotation of %j has a label only where it has a value', (values, labels) => {
+  const document = documentOf([part('2A', [run({ id: '2A/a', status: 'failed', failure: failure(values) })])]);
+  const [annotation] = render('github', document).match(/^::error.*/m);
+  expect(annotation.match(/(expected|actual): /g) ?? []).toEqual(labels);
+});
+
 describe('junit', () => {
   const parser = new XMLParser({
     ignoreAttributes: false,
