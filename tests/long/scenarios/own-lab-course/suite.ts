@@ -2,10 +2,11 @@ import { execFileSync } from 'node:child_process';
 import { appendFileSync, cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { filesBelow } from '../../../src/base/files-below.ts';
-import { packagePath } from '../../../src/base/package-path.ts';
-import { labs } from '../../cli/in-process.ts';
-import { folderWith } from '../../cli/labs.ts';
+import { filesBelow } from '../../../../src/base/files-below.ts';
+import { packagePath } from '../../../../src/base/package-path.ts';
+import { labs } from '../../../cli/in-process.ts';
+import { folderWith } from '../../../cli/labs.ts';
+import type { Shard } from '../../../shard.ts';
 
 const read = (...path: string[]): string => readFileSync(join(...path), 'utf8');
 const copy = (from: string, to: string): void =>
@@ -50,7 +51,11 @@ function staffFolder(): string {
   return staff;
 }
 
-test.for(LANGUAGES)('a course in $language goes from Raft through two labs of the lecturer', async (each) => {
+export function defineTests(shard: Shard): void {
+  test.for(shard(LANGUAGES))('a course in $language goes from Raft through two labs of the lecturer', goThroughCourse);
+}
+
+async function goThroughCourse(each: (typeof LANGUAGES)[number]): Promise<void> {
   const { language, option, solution, own, check } = each;
   const staff = staffFolder();
   const checks = await succeed(`selfcheck --language ${language} --reference-seeds 1 --jobs 1`, staff);
@@ -103,4 +108,4 @@ test.for(LANGUAGES)('a course in $language goes from Raft through two labs of th
     { name: 'score', value: expect.any(Number), order: 'desc' },
     { name: 'requests (counter/fail-over)', value: expect.any(Number), order: 'asc' },
   ]);
-});
+}
