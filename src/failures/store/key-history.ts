@@ -2,7 +2,7 @@ import { cutMiddle } from '../../base/cut-middle.ts';
 import { uniqueBy } from '../../base/group-by.ts';
 import { remembered as remember } from '../../base/remembered.ts';
 import { shortenPair } from '../../base/shorten-pair.ts';
-import { showPath, showValue, type Value } from '../../harness/nodes/variables/value.ts';
+import { areEqual, showPath, showValue, type Value } from '../../harness/nodes/variables/value.ts';
 import { readJson } from '../../testkit/lab-test/observed-run/read-json.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
@@ -172,7 +172,7 @@ export function showEnds(old: Value | undefined, value: Value | undefined): stri
     const items = whole.items.map(show);
     if (whole.kind !== 'struct') return { ...whole, items };
     const isShown = (_: unknown, at: number) =>
-      whole.items[at] !== (typeof other === 'object' ? other.items[at] : '""');
+      !areEqual(whole.items[at], typeof other === 'object' ? other.items[other.keys.indexOf(whole.keys[at]!)] : '""');
     return { ...whole, keys: whole.keys.filter(isShown), items: items.filter(isShown) };
   };
   return [old, value].map(show);

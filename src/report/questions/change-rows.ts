@@ -6,7 +6,7 @@ import { isOfRaft } from '../../failures/source/is-of-raft.ts';
 import { showPath } from '../../harness/nodes/variables/value.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { Row } from './row.ts';
-import { changesIn, replace, ValueWords, type Write, withoutAliases, writeOf } from './writes.ts';
+import { changesIn, contentsOf, replace, ValueWords, type Write, withoutAliases, writeOf } from './writes.ts';
 
 export interface ChangeRow extends Row {
   /** The variable that has the name. The change may be in one of its parts. */
@@ -33,7 +33,7 @@ export function changeRows(name: string, run: RecordedRun, code: CodeOfRun): { r
   const shared = sharedStart(writes);
   const words = new ValueWords(code);
   const rows = writes.map((write): ChangeRow => {
-    const { step, site, path, variable, before, after } = write;
+    const { step, site, path, variable } = write;
     const { file, line } = code.statementAt(site) ?? {};
     const occasion = step.isRestart ? 'restarts: ' : step.installs ? 'gets a snapshot: ' : '';
     return {
@@ -41,7 +41,7 @@ export function changeRows(name: string, run: RecordedRun, code: CodeOfRun): { r
       variable,
       subject: variable.join(''),
       // A value that is set again after each restart is no mere repeat.
-      outcome: JSON.stringify([path, site, before, after, step.isRestart && step.atMs]),
+      outcome: JSON.stringify([path, site, contentsOf(write), step.isRestart && step.atMs]),
       isReplicated: step.told === 'boot' || (replicated.has(write) && run.hasRoles && !run.isClient(step.node)),
       text: (isWhole) =>
         `${occasion}${words.describe(write, { start: shared.length, isWhole })}${file ? ` [${file}:${line}]` : ''}`,

@@ -13,7 +13,14 @@ import {
 import { isOfRaft } from '../../failures/source/is-of-raft.ts';
 import { constantNames } from '../../failures/store/constant-names.ts';
 import type { Change } from '../../harness/nodes/variables/changes.ts';
-import { areEqual, segmentOf, showChange, showPath, type Value } from '../../harness/nodes/variables/value.ts';
+import {
+  areEqual,
+  contentOf,
+  segmentOf,
+  showChange,
+  showPath,
+  type Value,
+} from '../../harness/nodes/variables/value.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 
 /** A change with both of its values. Undefined: there was no such variable, or there is none now. */
@@ -75,11 +82,17 @@ export function writesIn(step: RecordedStep, { variables }: CodeOfRun): Write[] 
   return withoutAliases(writes);
 }
 
+/** Equal for writes that replace equal values by equal ones. */
+export function contentsOf({ before, after }: Write): (string | undefined)[] {
+  return [before, after].map((value) => value && contentOf(value));
+}
+
 /** Several paths may lead to one object. Its change is told with the shortest. */
 export function withoutAliases<Each extends Write>(writes: readonly Each[]): Each[] {
-  const alike = groupsOf(writes, ({ step, site, path, before, after }) => {
+  const alike = groupsOf(writes, (write) => {
+    const { step, site, path } = write;
     const index = path.findIndex((segment) => segment.startsWith('['));
-    return JSON.stringify([step.event, site, path.slice(index < 0 ? -1 : index - 1), before, after]);
+    return JSON.stringify([step.event, site, path.slice(index < 0 ? -1 : index - 1), contentsOf(write)]);
   });
   const kept = new Set(
     alike.flatMap((same) => {

@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { applyChange, asValue, noVariables } from '../../../src/failures/own-code/variable.ts';
+import { showEnds } from '../../../src/failures/store/key-history.ts';
 import { areEqual, showChange } from '../../../src/harness/nodes/variables/value.ts';
 import { checkProperty } from '../../property.ts';
 
@@ -23,6 +24,7 @@ checkProperty(
     const reversed = after(fields.toReversed()).value;
     expect(areEqual(value, reversed)).toBe(true);
     expect(new Set(showChange(value, reversed, 70)).size).toBe(1);
+    expect(showEnds(value, reversed)).toEqual(['{}', '{}']);
     for (const [name] of fields) {
       const changed = after([...all, [name, '3']]).value;
       expect(areEqual(value, changed)).toBe(false);

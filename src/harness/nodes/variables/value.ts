@@ -60,7 +60,7 @@ export function showValue(value: Value, chars: number = 60): string {
   return kind === 'list' ? `[${[...rest, ...texts.reverse()].join(', ')}]` : `{${[...texts, ...rest].join(', ')}}`;
 }
 
-/** A text that is equal for equal values. The order of a struct's fields depends on what its variable has held before. */
+/** A text that is equal for equal values, whatever the order of a struct's fields, which depends on what its variable has held before. */
 export function contentOf(value: Value): string {
   if (typeof value === 'string') return JSON.stringify(value);
   const parts = value.items.map((item, index) => `${JSON.stringify(value.keys[index] ?? '')}:${contentOf(item)}`);
