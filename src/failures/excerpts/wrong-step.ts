@@ -49,11 +49,9 @@ export function ofKeyEvent(traced: Traced): Passage[] {
   const isOfOther = guess?.execution !== undefined && !mayBeActor(guess.execution);
   const seen = delivery && sides.length > 0 ? subjectOf(delivery) : undefined;
   const home = keyEvent && decidingFunction(sources, keyEvent, guess?.execution?.stmt);
-  const ranked =
-    subjectOfStep((each) => each.stmt.func === home && mayBeActor(each)) ??
-    subjectOfStep(isOfActor) ??
-    (isOfOther ? lastActIn(sources.trace, event, isOfActor) : undefined);
-  const subject = seen ?? (home || keyEvent?.unassigned ? ranked : toldBy(sources.trace, ranked));
+  const atHome = subjectOfStep((each) => each.stmt.func === home && mayBeActor(each));
+  const ranked = subjectOfStep(isOfActor) ?? (isOfOther ? lastActIn(sources.trace, event, isOfActor) : undefined);
+  const subject = seen ?? atHome ?? (keyEvent?.unassigned ? ranked : toldBy(sources.trace, ranked));
   if (subject?.execution === undefined) return [];
   const lead = keyEvent && sentenceOf(run, keyEvent);
   const own: Passage = { lead, subjects: [subject], context: messageBefore(run, subject.execution), isGuess: !seen };
