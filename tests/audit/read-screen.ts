@@ -24,9 +24,10 @@ export function claimsOn(screen: string): Claim[] {
     const [, who, time] = /^ {2}on (.+?) at ([\d,]*\d) ms/.exec(row) ?? [];
     const [, mark, number, text] = /^([> ]) +(\d*) [│┆] (.*)/.exec(row) ?? [];
     if (file) excerpts.push({ ...(excerpts.at(-1) ?? execution), file });
-    if (who) Object.assign(excerpts.at(-1), { who, atMs: Number(time.replaceAll(',', '')) });
+    if (who) Object.assign(excerpts.at(-1), { who, atMs: Number(time.replaceAll(',', '')), namesWrite: false });
     const [, changed] = (file && /\bat ([\d,]*\d) ms/.exec(row.replace(/error: .*/, ''))) || [];
-    if (changed) Object.assign(excerpts.at(-1), { who: undefined, atMs: Number(changed.replaceAll(',', '')) });
+    if (changed)
+      Object.assign(excerpts.at(-1), { who: undefined, atMs: Number(changed.replaceAll(',', '')), namesWrite: false });
     const threw = mark === '>' && /error: .*(crashed|panic)/.test(screen);
     if (number) lines.push({ line: Number(number), excerpt: excerpts.length - 1, threw, rows: [] });
     if (text) lines.at(-1).rows.push(text);
