@@ -49,9 +49,14 @@ export function ofKeyEvent(traced: Traced): Passage[] {
   const isOfOther = guess?.execution !== undefined && !mayBeActor(guess.execution);
   const seen = delivery && sides.length > 0 ? subjectOf(delivery) : undefined;
   const home = keyEvent && decidingFunction(sources, keyEvent, guess?.execution?.stmt);
-  const atHome = subjectOfStep((each) => each.stmt.func === home && mayBeActor(each));
-  const ranked = subjectOfStep(isOfActor) ?? (isOfOther ? lastActIn(sources.trace, event, isOfActor) : undefined);
-  const subject = seen ?? atHome ?? (keyEvent?.unassigned ? ranked : toldBy(sources.trace, ranked));
+  const isAtHome = (each: Execution) => each.stmt.func === home;
+  const ranked =
+    subjectOfStep((each) => isAtHome(each) && mayBeActor(each)) ??
+    // A handler may leave its decision to another goroutine, such as an event loop.
+    subjectOfStep(isAtHome) ??
+    subjectOfStep(isOfActor) ??
+    (isOfOther ? lastActIn(sources.trace, event, isOfActor) : undefined);
+  const subject = seen ?? (home || keyEvent?.unassigned ? ranked : toldBy(sources.trace, ranked));
   if (subject?.execution === undefined) return [];
   const lead = keyEvent && sentenceOf(run, keyEvent);
   const own: Passage = { lead, subjects: [subject], context: messageBefore(run, subject.execution), isGuess: !seen };
