@@ -28,7 +28,7 @@ export const WITH_GO: Results = {
   'own-labs': [/^(\w+, labs (test|grade): TypeScript [\d.]+ s, Go [\d.]+ s .*\n){4}/m, HAS_SANDBOX && hasGo()],
   races: [/^# races\n\w+: .*\n1 tests: [\d.]+ s without, [\d.]+ s with/, hasGo()],
   'edit-loop': [
-    /after an edit: [\d.]+ s\n.*CPU time: [\d.]+ s\n.*peak of a worker: [1-9]\d* MB\n.*no edit: [\d.]+ s/,
+    /after an edit: [\d.]+ s\n.*verdict: [\d.]+ s\n.*CPU time after an edit: [\d.]+ s\n.*peak of a worker: [1-9]\d* MB\n.*no edit: [\d.]+ s/,
     hasGo() && process.platform === 'linux',
   ],
   cores: [
