@@ -96,6 +96,6 @@ const ROWS = DRAFTS.flatMap(([missing, test, rule, styles]) =>
 describe.skipIf(!hasGo())('a half-written Raft', () => {
   test.each(ROWS)('without $missing is told so in the style $solution', async (draft) => {
     const explanation = await explanationIn(planted(draft).folder, draft);
-    expect(explanation?.hint).toMatch(draft.rule);
+    expect(explanation?.hint.text).toMatch(draft.rule);
   });
 });
