@@ -20,6 +20,7 @@ test.each([
   'function f(g = () => { HERE }) {}',
   'const { g = () => { HERE } } = options;',
   'for await (const line of lines) { HERE }',
+  'function f() { using timer = start(); HERE }',
 ])('a statement is known, and takes a print, in: %s', (form) => {
   const source = form.replace('HERE', '\nwork(1);\n');
   expect(unknownStatements(source).unknown).toEqual([]);

@@ -24,6 +24,8 @@ export function unknownStatements(source: string): { numbered: number; unknown: 
   const unknown = numbered.flatMap(({ frame }) => {
     const [, row, offset] = frame.split(':').map(Number);
     const { originalLine, originalColumn } = places.findEntry(row - 2, offset - 1);
+    // The bundler's helpers for `using` precede the file's own code.
+    if (originalLine === undefined) return [];
     const text = lines[originalLine];
     // A `try` and a label only hold statements. The bundler adds statements for namespaces and parameter properties.
     if (/^(try\b|\w+: (for|while)\b)/.test(text.slice(originalColumn)) || /\b(namespace|private|readonly) /.test(text))
