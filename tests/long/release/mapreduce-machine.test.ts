@@ -106,7 +106,9 @@ describe.skipIf(!hasGo())('MapReduce in Go', () => {
   test('if a coordinator lets idle workers block, the story is that of the first task that it never reassigns', async () => {
     const cwd = changedReference({ 'mr/coordinator.go': ['*task = idle', ''] });
     const { stdout } = await labs(['explain', '1/crash@1', '--course', '2022', '--all'], { cwd });
-    expect(stdout).toMatch(/^The history of the task:.*gives worker 2 .*crash worker 2.*c\.changed\.Wait\(\)/ms);
+    expect(stdout).toMatch(
+      /^The history of the task:.*gives worker 2 .*crash worker 2.*has not reassigned it:.*tasks\[number\] == idle \{ +→ no/ms,
+    );
   });
 
   test('a job that needs another program gets no verdict', async () => {
