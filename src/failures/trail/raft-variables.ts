@@ -1,3 +1,4 @@
+import type { Change } from '../../harness/nodes/variables/changes.ts';
 import { showPath } from '../../harness/nodes/variables/value.ts';
 import { oncePerRun, type RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
@@ -216,8 +217,22 @@ function learn(
       });
     }
   }
-  const [best, second] = [...scores.values()].sort((a, b) => b.score - a.score);
+  const [best, second] = [...scores.values()]
+    .filter(({ path }) => meaning !== 'snapshotIndex' || changesWithSnapshots(run, path))
+    .sort((a, b) => b.score - a.score);
   return best !== undefined && best.score !== second?.score && best.score * 3 >= samples.length ? best.path : undefined;
+}
+
+/** A counter of applied commands may equal the index of every snapshot, but it changes more often than snapshots and boots happen. */
+function changesWithSnapshots(run: RecordedRun, path: Path): boolean {
+  const { steps } = run.record;
+  const occasions = [
+    ...steps.filter(({ told }) => told === 'boot'),
+    ...steps.flatMap((step) => snapshotsTakenIn(run, step)),
+    ...raftCalls(run).filter(({ kind }) => kind === 'snapshot'),
+  ];
+  const isChanged = ([changed]: Change) => changed.length === path.length && overlaps(changed, path);
+  return steps.filter(({ changes }) => changes?.some(isChanged)).length <= occasions.length;
 }
 
 /** Less than one sample, and greater for a variable that is nearer to the log. A service may have a copy of Raft's variable. */
