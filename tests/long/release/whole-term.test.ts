@@ -180,7 +180,7 @@ describe.skipIf(!HAS_SANDBOX)('a class of 60 goes through five labs with one con
       'canvas has changed since the school term’s grades',
     );
     expect((await desk.labs('term fall')).stdout).toMatch(
-      /1015 \(Jo Müllerpa\) +4 +4 +missing +4 \(1 d\) +4 +16 of 20 +1\n/,
+      /1015 \(Jo Müllerpa\) +4 +4 +missing +4 \(1 d\) +4 +16 of 20 +1 +group Team 3\n/,
     );
     expect((await desk.labs('export csv fall')).stdout).toBe(desk.read('fall/grades.csv'));
   });
