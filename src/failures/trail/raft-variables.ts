@@ -158,7 +158,11 @@ function bytesOf(shown: string): string {
 }
 
 export function hasSnapshots({ record }: RecordedRun): boolean {
-  return record.steps.some(({ persists }) => persists?.some(({ snapshot }) => snapshot !== undefined));
+  return record.steps.some(savesSnapshot);
+}
+
+function savesSnapshot({ persists = [] }: RecordedStep): boolean {
+  return persists.some(({ snapshot }) => snapshot !== undefined);
 }
 
 /**
@@ -223,16 +227,22 @@ function learn(
   return best !== undefined && best.score !== second?.score && best.score * 3 >= samples.length ? best.path : undefined;
 }
 
-/** A counter of applied commands may equal the index of every snapshot, but it changes more often than snapshots and boots happen. */
+/**
+ * The index of a snapshot changes in no more steps than those that boot, or deal with a snapshot. A counter of applied commands may
+ * equal that index whenever a snapshot is taken, but usually changes far more often.
+ */
 function changesWithSnapshots(run: RecordedRun, path: Path): boolean {
   const { steps } = run.record;
-  const occasions = [
-    ...steps.filter(({ told }) => told === 'boot'),
-    ...steps.flatMap((step) => snapshotsTakenIn(run, step)),
-    ...raftCalls(run).filter(({ kind }) => kind === 'snapshot'),
-  ];
+  const arrivals = new Set(raftCalls(run).map(({ kind, arrived }) => (kind === 'snapshot' ? arrived : undefined)));
+  // If its message does not look like InstallSnapshot, a received snapshot still shows when it is saved or delivered.
+  const isOccasion = (step: RecordedStep) =>
+    step.told === 'boot' ||
+    arrivals.has(step.event) ||
+    step.installs ||
+    savesSnapshot(step) ||
+    snapshotTakenIn(run, step);
   const isChanged = ([changed]: Change) => changed.length === path.length && overlaps(changed, path);
-  return steps.filter(({ changes }) => changes?.some(isChanged)).length <= occasions.length;
+  return steps.filter(({ changes }) => changes?.some(isChanged)).length <= steps.filter(isOccasion).length;
 }
 
 /** Less than one sample, and greater for a variable that is nearer to the log. A service may have a copy of Raft's variable. */

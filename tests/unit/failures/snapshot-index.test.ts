@@ -4,8 +4,8 @@ import { raftVariables } from '../../../src/failures/trail/raft-variables.ts';
 import { RecordedRun } from '../../../src/testkit/lab-test/observed-run/recorded-run.ts';
 import { checkProperty } from '../../property.ts';
 
-/** A service counts the commands that it applies, and takes a snapshot at the last one of each batch. */
-function runOf(batches) {
+/** A service counts the commands that it applies, and takes a snapshot at the last one of each batch. Then some snapshots are received. */
+function runOf(batches, received) {
   const texts = [];
   const starts = ['.base', '.count'].map((name) => [[name], '0', -1]);
   const steps = [{ told: 'boot', changes: starts }];
@@ -17,6 +17,8 @@ function runOf(batches) {
     if (isTrimLate) steps.push({ told: 'timer', changes: [] });
     steps.at(-1).changes.push([['.base'], `${index}`, -1]);
   }
+  for (const trace of received)
+    steps.push({ told: 'rpc', ...trace, changes: ['.base', '.count'].map((name) => [[name], `${++index}`, -1]) });
   return new RecordedRun({
     nodes: [{ name: 'server 0', kind: 'server' }],
     steps: steps.map((step, at) => ({ ...step, event: at + 1, atMs: at, node: 0 })),
@@ -29,12 +31,13 @@ function runOf(batches) {
 }
 
 const batch = fc.record({ size: fc.integer({ min: 2, max: 5 }), isTrimLate: fc.boolean() });
+const trace = fc.constantFrom({ persists: [{ snapshot: 0 }] }, { installs: [{ index: 99, snapshot: 0 }] });
 
 checkProperty(
   'a counter that equals the index of each snapshot is not mistaken for that index',
-  fc.property(fc.array(batch, { minLength: 1, maxLength: 8 }), (batches) => {
+  fc.property(fc.array(batch, { minLength: 1, maxLength: 8 }), fc.array(trace), (batches, received) => {
     const inTime = batches.filter(({ isTrimLate }) => !isTrimLate);
     const expected = inTime.length * 3 >= batches.length ? ['.base'] : undefined;
-    expect(raftVariables(runOf(batches)).snapshotIndex).toEqual(expected);
+    expect(raftVariables(runOf(batches, received)).snapshotIndex).toEqual(expected);
   }),
 );
